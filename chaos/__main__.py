@@ -5,7 +5,7 @@ import sys
 import click
 
 from quorumbook.chaos.invocation import invocation
-from quorumbook.cluster.commands.command_groups import LazyGroup
+from quorumbook.cluster.cli.commands.command_groups import LazyGroup
 
 _COMMANDS = {
     "sim": "simulate whole clusters, one a seed, and check every invariant",

@@ -7,7 +7,7 @@ from types import FrameType
 from typing import Final
 
 from quorumbook.chaos.report.run_report import RunReport
-from quorumbook.cluster.local.processes import unwind
+from quorumbook.cluster.runtime.local.processes import unwind
 
 _SIGNALS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 

@@ -11,12 +11,12 @@ _YOUNG_OBJECTS = 50_000
 
 
 def main() -> None:
-    """Run the command line; see `quorumbook.cluster.app.main`."""
+    """Run the command line; see `quorumbook.cluster.cli.app.main`."""
     gc.set_threshold(_YOUNG_OBJECTS)
     try:
-        from quorumbook.cluster.app import main as run
+        from quorumbook.cluster.cli.app import main as run
     except KeyboardInterrupt:
-        from quorumbook.cluster.output.failure import FAILED, INTERRUPTED, report_failure
+        from quorumbook.cluster.runtime.output.failure import FAILED, INTERRUPTED, report_failure
 
         report_failure(INTERRUPTED)
         raise SystemExit(FAILED) from None
@@ -30,7 +30,7 @@ def __getattr__(name: str) -> object:
     """Return `app`: tools that describe a command line look for it in the program's module."""
     if name != "app":
         raise AttributeError(name)
-    from quorumbook.cluster.app import app
+    from quorumbook.cluster.cli.app import app
 
     return app
 

@@ -101,7 +101,7 @@ def _fuzz(
     from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.run_report import RunReport, Violation
     from quorumbook.chaos.shutdown import until_shutdown
-    from quorumbook.cluster.output.source_commit import source_commit
+    from quorumbook.cluster.runtime.output.source_commit import source_commit
 
     started, begun = datetime.now(UTC).isoformat(timespec="seconds"), time.monotonic()
     report = RunReport("fuzzing", invocation_given(), source_commit(), started)

@@ -12,7 +12,7 @@ from quorumbook.chaos.commands.real import RunOptions, run_faults
 from quorumbook.chaos.invocation import invocation, invocation_given
 from quorumbook.chaos.report.run_report import RunReport, merge
 from quorumbook.chaos.report.target import TARGET_FILE
-from quorumbook.cluster.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.kinds import Kind
 
 
 class MeasuredFault(NamedTuple):
@@ -86,9 +86,9 @@ def _recovery(*, quick: bool, times: int | None, seed: int) -> tuple[RunReport, 
     from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.shutdown import until_shutdown
     from quorumbook.client import ClientError
-    from quorumbook.cluster.load.flow_setup import FlowSetupError
-    from quorumbook.cluster.output.failure import DeploymentError
-    from quorumbook.cluster.output.source_commit import source_commit
+    from quorumbook.cluster.demo.load.flow_setup import FlowSetupError
+    from quorumbook.cluster.runtime.output.failure import DeploymentError
+    from quorumbook.cluster.runtime.output.source_commit import source_commit
     from quorumbook.node._pure import build_form
 
     began = time.monotonic()

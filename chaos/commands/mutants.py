@@ -24,8 +24,8 @@ from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.run_report import Figure, Moment, RunReport, Violation
 from quorumbook.chaos.report.target import TARGET_FILE
 from quorumbook.chaos.shutdown import until_shutdown
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.output.source_commit import source_commit
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.runtime.output.source_commit import source_commit
 
 _Tried = TypeVar("_Tried")
 _Came = TypeVar("_Came")

@@ -19,8 +19,8 @@ from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.report.run_report import RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
-from quorumbook.cluster.commands.options.kind_option import kind_option
-from quorumbook.cluster.deploy.kinds import Kind as ExchangeKind
+from quorumbook.cluster.cli.commands.options.kind_option import kind_option
+from quorumbook.cluster.operations.deploy.kinds import Kind as ExchangeKind
 
 _MINUTES: Final = 2.0
 _TIMES_MINUTES: Final = 60.0
@@ -174,7 +174,7 @@ def _check_whole_exchange(
 ) -> tuple[RunReport, int]:
     from quorumbook.chaos.real.half_working.run import Run, find_launcher
     from quorumbook.chaos.shutdown import until_shutdown
-    from quorumbook.cluster.output.source_commit import source_commit
+    from quorumbook.cluster.runtime.output.source_commit import source_commit
 
     try:
         launcher = find_launcher()

@@ -12,9 +12,9 @@ from quorumbook.chaos.report.run_report import RunReport
 from quorumbook.chaos.report.target import TARGET_FILE
 from quorumbook.chaos.shutdown import until_shutdown
 from quorumbook.client import ClientError
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_setup import FlowSetupError
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_setup import FlowSetupError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 @click.command("settlement", short_help="kill nodes and settlers while batches settle")
@@ -42,7 +42,7 @@ def command(
     from quorumbook.chaos.measure.settlement import EACH_SECONDS, RATE, soak
     from quorumbook.chaos.report.failure import report_failures
     from quorumbook.chaos.report.publish import publish
-    from quorumbook.cluster.output.source_commit import source_commit
+    from quorumbook.cluster.runtime.output.source_commit import source_commit
 
     started, began = datetime.now(UTC).isoformat("T", "seconds"), time.monotonic()
     report = RunReport("settlement", invocation_given(), source_commit(), started)

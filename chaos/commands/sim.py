@@ -43,7 +43,7 @@ from quorumbook.chaos.simulation.signed.crashing_cluster import FAULTS as LOSSES
 from quorumbook.chaos.simulation.timeline import lines, run_recorded
 from quorumbook.chaos.simulation.violation_report import ViolationReporter
 from quorumbook.chaos.workloads.registry import EVERY
-from quorumbook.cluster.output.source_commit import source_commit
+from quorumbook.cluster.runtime.output.source_commit import source_commit
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 _MANY: Final = 500

@@ -5,12 +5,12 @@ from contextlib import contextmanager
 from typing import Final
 
 from quorumbook.chaos.disks.workplace import workplace
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.load.replaying import operator_session
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
-from quorumbook.cluster.local.status import NodeStatus
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.demo.load.replaying import operator_session
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, start_node, stop_all
+from quorumbook.cluster.runtime.local.status import NodeStatus
 from quorumbook.node.domain.limits import Limit
 
 KEEP_JOURNAL: Final = "[storage]\njournal_margin_bytes = 17179869184\n"

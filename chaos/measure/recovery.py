@@ -13,12 +13,12 @@ from quorumbook.chaos.machine import core_seconds, load
 from quorumbook.chaos.measure.cluster import UnusableError, set_limit, temporary_cluster
 from quorumbook.chaos.measure.options import Measurement
 from quorumbook.chaos.report.distribution import percentile, spread
-from quorumbook.cluster.load.demonstration import await_agreement
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.load.replaying import LoadOptions, operator_session, replay_flow
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.demo.load.demonstration import await_agreement
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.demo.load.replaying import LoadOptions, operator_session, replay_flow
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import (
     await_leader,
     await_stopped,
     last_error_line,
@@ -26,7 +26,7 @@ from quorumbook.cluster.local.processes import (
     spawn_node,
     stop_nodes,
 )
-from quorumbook.cluster.local.status import NodeStatus, fetch_status, poll_status
+from quorumbook.cluster.runtime.local.status import NodeStatus, fetch_status, poll_status
 from quorumbook.node._pure import build_form
 from quorumbook.node.domain.limits import Limit
 

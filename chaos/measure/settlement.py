@@ -14,14 +14,19 @@ import uvloop
 
 from quorumbook.chaos.measure.cluster import start_all, temporary_cluster
 from quorumbook.chaos.measure.options import Measurement
-from quorumbook.cluster.deploy.settlement import SettlementOptions, begin, complete
-from quorumbook.cluster.load.demonstration import await_agreement
-from quorumbook.cluster.load.flow import Flow
-from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
-from quorumbook.cluster.local import side_processes
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader, await_stopped, signal_node, start_node
-from quorumbook.cluster.settlement.bound_vault import await_settled
+from quorumbook.cluster.demo.load.demonstration import await_agreement
+from quorumbook.cluster.demo.load.flow import Flow
+from quorumbook.cluster.demo.load.replaying import LoadOptions, ReplayResult, replay_flow
+from quorumbook.cluster.operations.deploy.settlement import SettlementOptions, begin, complete
+from quorumbook.cluster.runtime.local import side_processes
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import (
+    await_leader,
+    await_stopped,
+    signal_node,
+    start_node,
+)
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 
 RATE: Final = 100
 """Commands per second, so that each batch has changes."""
@@ -31,7 +36,7 @@ EACH_SECONDS: Final = 5.0
 
 def soak(measurement: Measurement, flow: Flow, kills: int, chain: str) -> None:
     """Trade with money in a vault, kill processes, and compare venue and vault."""
-    from quorumbook.cluster.settlement.account_check import compare_accounts
+    from quorumbook.cluster.services.settlement.account_check import compare_accounts
 
     vault_options = SettlementOptions(chain)
     with temporary_cluster(started=False) as deployment:

@@ -11,7 +11,7 @@ SETTLEMENT: Final = (
     Mutant(
         "unfinal-entry-told",
         "a settler tells the venue of deposits that the chain may still forget",
-        "cluster/settlement/settler/chain_watcher.py",
+        "cluster/services/settlement/settler/chain_watcher.py",
         "seen[self._depth].inbox_count",
         'seen["latest"].inbox_count',
         breaks=("batches settle",),
@@ -62,7 +62,7 @@ SETTLEMENT: Final = (
     Mutant(
         "cut-differs-by-replica",
         "a replica that starts anew signs its next batch as if it were the first",
-        "cluster/settlement/settler/batch_verifier.py",
+        "cluster/services/settlement/settler/batch_verifier.py",
         "        header = complete(ledger, header_of(record, ledger.last_batch), batch.payload)\n",
         "        last = self.verified.get(sequence - 1)\n"
         "        previous = last.digest if last is not None else bytes(32)\n"
@@ -73,7 +73,7 @@ SETTLEMENT: Final = (
     Mutant(
         "root-of-another-moment",
         "the liabilities root is that of the cash before the batch, on every replica",
-        "cluster/settlement/ledger/ledger.py",
+        "cluster/services/settlement/ledger/ledger.py",
         "        self.settle(header, payload)\n"
         "        assert header.inbox_cursor == self.inbox_count\n"
         "        header = msgspec.structs.replace(header, liabilities_root=self.liabilities().root)\n",
@@ -86,7 +86,7 @@ SETTLEMENT: Final = (
     Mutant(
         "threshold-off-by-one",
         "a batch is sent with one signature less than the vault asks for",
-        "cluster/settlement/settler/batch_submitter.py",
+        "cluster/services/settlement/settler/batch_submitter.py",
         '        together = b"".join(signatures[: terms.threshold])\n',
         '        together = b"".join(signatures[: terms.threshold - 1])\n',
         breaks=("batches settle",),
@@ -94,7 +94,7 @@ SETTLEMENT: Final = (
     Mutant(
         "signatures-as-they-came",
         "signatures are sent in the order in which replicas left them, not by signer",
-        "cluster/settlement/settler/batch_submitter.py",
+        "cluster/services/settlement/settler/batch_submitter.py",
         "[found[address] for address in sorted(found)]",
         "list(found.values())",
         breaks=("batches settle",),
@@ -102,7 +102,7 @@ SETTLEMENT: Final = (
     Mutant(
         "sender-skips",
         "after a reorganisation the sender goes on after what was lost",
-        "cluster/settlement/settler/batch_submitter.py",
+        "cluster/services/settlement/settler/batch_submitter.py",
         '        self._posted = (await self._chain.progress("latest")).sequence\n',
         '        newest = (await self._chain.progress("latest")).sequence\n'
         "        self._posted = max(newest, self._posted)\n",
@@ -111,7 +111,7 @@ SETTLEMENT: Final = (
     Mutant(
         "posted-is-final",
         "a settler calls batches final as soon as a block has them, and the venue forgets them",
-        "cluster/settlement/settler/chain_watcher.py",
+        "cluster/services/settlement/settler/chain_watcher.py",
         "posted, min(safe, posted), min(final, safe, posted)",
         "posted, posted, posted",
         breaks=("batches settle",),
@@ -127,7 +127,7 @@ SETTLEMENT: Final = (
     Mutant(
         "first-piece-left-out",
         "a settler nets a batch without its first piece",
-        "cluster/settlement/settler/root_verifier.py",
+        "cluster/services/settlement/settler/root_verifier.py",
         "[*pieces, batch.payload]",
         "[*pieces[1:], batch.payload]",
         breaks=("batches settle",),
@@ -135,7 +135,7 @@ SETTLEMENT: Final = (
     Mutant(
         "stale-account-leaf",
         "the root has an account's old leaf, so its owner could not prove the new one",
-        "cluster/settlement/state_tree/tree.py",
+        "cluster/services/settlement/state_tree/tree.py",
         "            *difference.amounts.values(),\n",
         "",
         breaks=("batches settle",),
@@ -143,7 +143,7 @@ SETTLEMENT: Final = (
     Mutant(
         "exit-never-ended",
         "a batch pays an owner who leaves, and does not tell the vault that the exit has ended",
-        "cluster/settlement/state_tree/root_ledger.py",
+        "cluster/services/settlement/state_tree/root_ledger.py",
         "ends_exit=ledger.balances.get(CASH, account) == 0",
         "ends_exit=False",
         breaks=("batches settle",),
@@ -151,7 +151,7 @@ SETTLEMENT: Final = (
     Mutant(
         "freeze-unnoticed",
         "a settler sees that the vault is frozen, and lets the exchange go on trading",
-        "cluster/settlement/settler/freeze_check.py",
+        "cluster/services/settlement/settler/freeze_check.py",
         "is_bound and await self._confirm()",
         "not is_bound and await self._confirm()",
         breaks=(HALTS,),
@@ -159,7 +159,7 @@ SETTLEMENT: Final = (
     Mutant(
         "lost-deposit-unnoticed",
         "a settler never finds it proven that the chain has removed a credited deposit",
-        "cluster/settlement/settler/credit_check.py",
+        "cluster/services/settlement/settler/credit_check.py",
         "credit.is_proven and self._inbox.opinions > 1",
         "False",
         breaks=(HALTS,),
@@ -167,7 +167,7 @@ SETTLEMENT: Final = (
     Mutant(
         "lag-taken-for-a-loss",
         "a settler halts the exchange because its providers are behind",
-        "cluster/settlement/settler/credit_check.py",
+        "cluster/services/settlement/settler/credit_check.py",
         "            any(found.hash)\n",
         "            True\n",
         breaks=("no settler halts without a reason",),
@@ -175,7 +175,7 @@ SETTLEMENT: Final = (
     Mutant(
         "signed-ahead-of-backups",
         "a settler signs a batch that a restore from the backups would not have",
-        "cluster/settlement/settler/backup_wait.py",
+        "cluster/services/settlement/settler/backup_wait.py",
         "                return False\n",
         "                pass\n",
         breaks=("batches wait for the backups",),

@@ -86,7 +86,7 @@ CONFIRMATIONS: Final = (
     Mutant(
         "settler-does-not-wait",
         "a settler signs what its node has applied, confirmed or not",
-        "cluster/settlement/settler/confirmation_wait.py",
+        "cluster/services/settlement/settler/confirmation_wait.py",
         "if found.required and found.confirmed_index < record.log_index:",
         "if not found.required:",
         breaks=_HISTORY,
@@ -95,7 +95,7 @@ CONFIRMATIONS: Final = (
     Mutant(
         "leader-asked-for-confirmation",
         "a settler asks the leader, not its own node, how much is confirmed",
-        "cluster/settlement/settler/venue_client.py",
+        "cluster/services/settlement/settler/venue_client.py",
         "await self._questions.vault.confirmation()",
         "await (await self._commands()).vault.confirmation()",
         breaks=_HISTORY,
@@ -149,7 +149,7 @@ CONFIRMATIONS: Final = (
     Mutant(
         "batch-from-the-leader",
         "a settler reads batches from the leader, not from its own node",
-        "cluster/settlement/settler/venue_client.py",
+        "cluster/services/settlement/settler/venue_client.py",
         "await self._questions.vault.batch(sequence)",
         "await (await self._commands()).vault.batch(sequence)",
         breaks=_STATES,

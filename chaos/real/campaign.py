@@ -28,7 +28,7 @@ from quorumbook.chaos.real.verdict import failovers_ms, judge_round
 from quorumbook.chaos.report.failure import report_failures
 from quorumbook.chaos.report.run_report import Operations, add_counts
 from quorumbook.chaos.shutdown import at_first_signal
-from quorumbook.cluster.deploy.kinds import Kind as ExchangeKind
+from quorumbook.cluster.operations.deploy.kinds import Kind as ExchangeKind
 
 ROUND_SECONDS: Final = 110.0
 _KNOWN: Final = (RoundFailedError, TradingFailedError, ToolFailedError, DiskUnavailableError)

@@ -7,7 +7,7 @@ from time import monotonic_ns
 from typing import Final
 
 from quorumbook.chaos.real.node_process import NodeFailedError, NodeProcess
-from quorumbook.cluster.local.status import NodeStatus
+from quorumbook.cluster.runtime.local.status import NodeStatus
 
 _POLL_SECONDS: Final = 0.1
 _CATCH_UP_SECONDS: Final = 20.0

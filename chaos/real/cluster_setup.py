@@ -6,9 +6,9 @@ from typing import Final
 
 from quorumbook.chaos.real.cluster_nodes import ARCHIVIST
 from quorumbook.chaos.real.network.site import Site
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.config import Member
 
 PROFILE: Final = "default"

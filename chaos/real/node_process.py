@@ -11,8 +11,8 @@ from typing import Final, NamedTuple
 
 from quorumbook.chaos.real.network.site import Site
 from quorumbook.chaos.real.resources import Resources
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.status import NodeStatus, fetch_status
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.status import NodeStatus, fetch_status
 
 _POLL_SECONDS: Final = 0.02
 _KILL_SECONDS: Final = 10.0

@@ -14,16 +14,16 @@ from quorumbook.chaos.real.clients.operator_script import ACCOUNTS, DEPOSIT
 from quorumbook.chaos.real.cluster_nodes import ClusterNodes
 from quorumbook.chaos.real.network.site import CLIENTS_HOST, Site
 from quorumbook.chaos.real.timeline import Timeline
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.settlement import begin, complete
-from quorumbook.cluster.load.approved_accounts import open_approved_accounts
-from quorumbook.cluster.load.demonstration import await_final
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.account_check import compare_accounts
-from quorumbook.cluster.venue.roles import grant_role, protect_cluster
+from quorumbook.cluster.demo.load.approved_accounts import open_approved_accounts
+from quorumbook.cluster.demo.load.demonstration import await_final
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.settlement import begin, complete
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import grant_role, protect_cluster
+from quorumbook.cluster.services.settlement.account_check import compare_accounts
 from quorumbook.node.confirmation.saved import ACCEPTED_FILE, encode_accepted
 from quorumbook.node.confirmation.statement import Point
 from quorumbook.node.domain.terms import HOLD, NET, Role

@@ -8,7 +8,7 @@ from quorumbook.chaos.real.catalogue import CATALOGUE
 from quorumbook.chaos.real.figures import figures_of
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.report.run_report import Figure, RunReport
-from quorumbook.cluster.output.source_commit import source_commit
+from quorumbook.cluster.runtime.output.source_commit import source_commit
 from quorumbook.node._pure import build_form
 
 _ACKNOWLEDGED_GOAL: Final = 1_000_000

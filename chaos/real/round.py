@@ -28,8 +28,8 @@ from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.schedule import Schedule
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.chaos.real.volume import Volume
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _LEADER_SECONDS: Final = 30.0
 _AGREEMENT_SECONDS: Final = 30.0

@@ -9,8 +9,8 @@ from typing import NamedTuple
 from msgspec.structs import replace
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.runtime.chain.vault_versions import FALLBACK_REVISION
 from quorumbook.config import Member, NodeConfig, load_profile
 from quorumbook.config.schema import Profile, Storage
 from quorumbook.node.consensus.raft.timing import Timing

@@ -12,8 +12,8 @@ from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.settler_host import SettlerHost
 from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.chaos.workloads.vaults import CHAIN, FEE_OWNER, VAULT, address_of
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, VaultSettings
-from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, VaultSettings
+from quorumbook.cluster.runtime.chain.vault_versions import FALLBACK_REVISION
 from quorumbook.config.settler import Deposits
 from quorumbook.node.domain import since
 

@@ -12,20 +12,20 @@ from quorumbook.chaos.simulation.setting import CLIENT_PORT, replica_key, stoppe
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.client import Client
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.service.backup_progress import BackupProgress
-from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import (
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.runtime.service.backup_progress import BackupProgress
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupWait
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.settler import (
     PollIntervals,
     Settler,
     SettlerMachine,
     SettlerSettings,
 )
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
-from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
+from quorumbook.cluster.services.settlement.settler.venue_client import SdkVenueClient
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.services.settlement.signers.signers import Vault
 from quorumbook.config.settler import Deposits
 
 _PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.5, check_s=0.1)

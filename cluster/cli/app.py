@@ -6,10 +6,10 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.command_groups import LazyGroup
-from quorumbook.cluster.local.own_key import KEY_VARIABLE, chosen_key
-from quorumbook.cluster.local.ownership import owners_kept
-from quorumbook.cluster.output.failure import (
+from quorumbook.cluster.cli.commands.command_groups import LazyGroup
+from quorumbook.cluster.runtime.local.own_key import KEY_VARIABLE, chosen_key
+from quorumbook.cluster.runtime.local.ownership import owners_kept
+from quorumbook.cluster.runtime.output.failure import (
     FAILED,
     INTERRUPTED,
     DeploymentError,
@@ -107,8 +107,8 @@ TRACEBACK_VARIABLE = "QUORUMBOOK_TRACEBACK"
 def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None:  # noqa: FBT001 - click's signature
     if not wanted or ctx.resilient_parsing:
         return
-    from quorumbook.cluster.output.source_commit import source_commit
-    from quorumbook.cluster.output.version import installed_version
+    from quorumbook.cluster.runtime.output.source_commit import source_commit
+    from quorumbook.cluster.runtime.output.version import installed_version
     from quorumbook.node._pure import build_form
 
     click.echo(f"quorumbook {installed_version()} commit {source_commit()} ({build_form()})")
@@ -117,7 +117,7 @@ def _print_version(ctx: click.Context, _: click.Parameter, wanted: bool) -> None
 
 @click.group(
     cls=LazyGroup,
-    package="quorumbook.cluster.commands",
+    package="quorumbook.cluster.cli.commands",
     summaries=_COMMANDS,
     first=_FIRST_COMMANDS,
     context_settings={

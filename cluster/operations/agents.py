@@ -8,11 +8,11 @@ from quorumbook.client import Client
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.owner_records import ApprovalRecord
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.procedures.wallet_registration import approve
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.web.administration import (
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.services.settlement.procedures.wallet_registration import approve
+from quorumbook.cluster.services.web.administration import (
     create_key,
     key_label,
     list_keys,
@@ -20,12 +20,12 @@ from quorumbook.cluster.web.administration import (
     requires_signatures,
     revoke_named,
 )
-from quorumbook.cluster.web.installation import existing_server_key
-from quorumbook.cluster.web.login.refusals import RefusedAttempt
-from quorumbook.cluster.web.processes import find_web
-from quorumbook.cluster.web.serving.operations import Access
-from quorumbook.cluster.web.trading.approvals import FIRST_RULES
-from quorumbook.cluster.web.venue.account_worth import worth_of
+from quorumbook.cluster.services.web.installation import existing_server_key
+from quorumbook.cluster.services.web.login.refusals import RefusedAttempt
+from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.trading.approvals import FIRST_RULES
+from quorumbook.cluster.services.web.venue.account_worth import worth_of
 from quorumbook.node.domain.commands import MAX_SLOT
 
 

@@ -8,19 +8,19 @@ from typing import Final
 
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import read_mark
-from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.replaying import (
+from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.replaying import (
     LogGapError,
     Start,
     Tell,
     entries_after,
     newest_start,
 )
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.backups.store import Store
-from quorumbook.cluster.history.rebuild import record_replay
-from quorumbook.cluster.history.rewind import rewind
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.backups.store import Store
+from quorumbook.cluster.services.history.rebuild import record_replay
+from quorumbook.cluster.services.history.rewind import rewind
 
 _CLAIM_SECONDS: Final = 30.0
 

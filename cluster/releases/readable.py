@@ -14,10 +14,10 @@ from typing import Final
 from quorumbook.client.history import location
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.driver import UnprovenServerError, read_versions
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
@@ -25,10 +25,11 @@ from quorumbook.node.domain.groups import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
     "client.history": "parlays revenue schema source totals",
-    "cluster.catalogue": "change_log heartbeats key_uses key_wallets live_prices live_scores "
+    "cluster.runtime.catalogue": "change_log heartbeats "
+    "key_uses key_wallets live_prices live_scores "
     "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "
     "recent_prices reward_tables season_boundaries store",
-    "cluster.history": "expiry",
+    "cluster.services.history": "expiry",
 }
 """Modules by package. A test finds any that is missing."""
 
@@ -39,7 +40,7 @@ def require_readable(data: Path) -> None:
     for file in data.glob("settler-*/settler.toml"):
         load_settler(file)
     for file in data.glob("web-*/web.toml"):
-        from quorumbook.cluster.web.settings import load_settings
+        from quorumbook.cluster.services.web.settings import load_settings
 
         load_settings(file)
     statuses = poll_status(deployment).values()
@@ -71,7 +72,7 @@ def _require_known_tables(address: str) -> None:
 
 if __name__ == "__main__":
     # After the switch, only this release's command can finish or undo the upgrade.
-    for _needed in ("app", "commands.upgrade", "releases.upgrading"):
+    for _needed in ("cli.app", "cli.commands.upgrade", "operations.releases.upgrading"):
         import_module(f"quorumbook.cluster.{_needed}")
     try:
         require_readable(Path(sys.argv[1]))

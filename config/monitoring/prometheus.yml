@@ -1,6 +1,6 @@
 # Prometheus for a cluster on this machine, as `quorumbook up` starts it.
 # Remove the comment signs for the other programs that run. docs/exchange/cluster.md has all ports.
-# The jobs are generated from cluster/deploy/programs.py.
+# The jobs are generated from cluster/operations/deploy/programs.py.
 
 global:
   scrape_interval: 5s

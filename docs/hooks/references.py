@@ -29,13 +29,13 @@ from quorumbook.client.commands.vault import Vault
 from quorumbook.client.history import History
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.market_data import MarketData
-from quorumbook.cluster.app import app
-from quorumbook.cluster.output.version import installed_version
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.openapi import make_document
-from quorumbook.cluster.web.reference import make_page
-from quorumbook.cluster.web.serving.operations import Operation
-from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.openapi import make_document
+from quorumbook.cluster.services.web.reference import make_page
+from quorumbook.cluster.services.web.serving.operations import Operation
+from quorumbook.cluster.services.web.settings import WebSettings
 from quorumbook.config import NodeConfig, SettlerConfig
 
 _ROOT: Final = Path(__file__).resolve().parents[2]

@@ -8,10 +8,10 @@ from tests.support.paths import ROOT
 
 CLUSTER = ROOT / "cluster"
 PRINTERS = {
-    "app.py": "help and version, which are this project's own text",
-    "output/console.py": "escapes what it prints",
-    "output/failure.py": "escapes what it prints",
-    "output/progress.py": "escapes what it prints",
+    "cli/app.py": "help and version, which are this project's own text",
+    "runtime/output/console.py": "escapes what it prints",
+    "runtime/output/failure.py": "escapes what it prints",
+    "runtime/output/progress.py": "escapes what it prints",
     "releases/installing.py": "runs before anything is installed, and prints only hashes",
 }
 """The modules that may write to the terminal, and why that is safe."""
@@ -19,7 +19,7 @@ WRITING = {"echo", "secho", "print", "echo_via_pager"}
 
 
 def writes(path: Path) -> Iterator[str]:
-    """Yield each call of the file at `path` that prints without `cluster.output.console`."""
+    """Yield each call of the file at `path` that prints without `output/console.py`."""
     for node in ast.walk(ast.parse(path.read_text())):
         if isinstance(node, ast.Call):
             called = node.func

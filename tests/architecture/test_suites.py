@@ -3,6 +3,7 @@
 import re
 import subprocess
 import sys
+from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from pathlib import Path
 from tempfile import gettempdir
@@ -43,9 +44,12 @@ def test_new_test_is_in_a_suite_without_being_listed() -> None:
 def test_make_test_has_tests_of_every_part() -> None:
     files = {file.relative_to(TESTS): file.read_text() for file in TESTS.rglob("test_*.py")}
     kept = {file for file, text in files.items() if may_have("test", file.as_posix(), text)}
-    parts = {one.parent.parts[:2] for one in files if one.parts[0] in {"node", "client", "cluster"}}
+    depths = {"node": 2, "client": 2, "cluster": 3}
 
-    assert parts - {one.parent.parts[:2] for one in kept} == set()
+    def parts_of(tests: Iterable[Path]) -> set[tuple[str, ...]]:
+        return {test.parent.parts[: depths.get(test.parts[0], 0)] for test in tests}
+
+    assert parts_of(files) - parts_of(kept) == set()
 
 
 def test_long_properties_follow_the_loaded_profile() -> None:

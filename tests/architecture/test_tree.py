@@ -91,20 +91,14 @@ def test_every_source_folder_is_a_package_with_a_docstring() -> None:
     assert undocumented == []
 
 
-def test_architecture_page_assigns_each_package_to_the_part_that_the_import_rules_do() -> None:
+def test_architecture_page_has_the_folders_of_cluster_in_the_order_of_the_import_rule() -> None:
     page = (ROOT / "docs/contributors/architecture.md").read_text()
-    rows = re.findall(r"(?m)^\| (core|shared|applications|operation) \|.*\| (`.*`) \|$", page)
-    parts = {part: re.findall(r"`(.+?)`", names) for part, names in rows}
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text())["tool"]["importlinter"]
-    protected = {one["id"]: one.get("protected_modules") for one in settings["contracts"]}
-    in_cluster = {
-        path.relative_to(ROOT).parts[1].removesuffix(".py") for path in sources("cluster")
-    }
-    packages = {*PACKAGES, *(f"cluster.{name}" for name in in_cluster if name[0] != "_")}
+    (rule,) = (contract for contract in settings["contracts"] if contract["id"] == "cluster")
 
-    assert packages - {name for names in parts.values() for name in names} == {"cluster"}
-    assert protected["core"] == [f"quorumbook.{name}" for name in parts["applications"]]
-    assert protected["operation"] == [f"quorumbook.{name}" for name in parts["operation"]]
+    assert re.findall(r"(?m)^\| `cluster/(\w+)` \|", page) == [
+        layer for layer in rule["layers"] if layer not in {"__main__", "releases"}
+    ]
 
 
 def test_engine_docstring_lists_all_its_subpackages() -> None:

@@ -13,11 +13,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.commands.bench import COLUMNS, describe, row
-from quorumbook.cluster.load.benchmark import machine, measure_cluster
-from quorumbook.cluster.load.flow import Flow, read_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.cli.commands.bench import COLUMNS, describe, row
+from quorumbook.cluster.demo.load.benchmark import machine, measure_cluster
+from quorumbook.cluster.demo.load.flow import Flow, read_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node._pure import build_form
 from tests.benchmarks import etcd as etcd_nodes
 from tests.benchmarks.fanout import measure as measure_fanout

@@ -34,10 +34,10 @@ from typing import Final
 import uvloop
 
 from quorumbook import Client, Intent
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, start_node, stop_all
+from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks.machine_pauses import longest_ms, watching_pauses
 from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.restart import ACCOUNTS, MARKETS, ORDERS, fill_and_save

@@ -24,14 +24,14 @@ from typing import Final, NamedTuple
 
 import uvloop
 
-from quorumbook.cluster.commands.bench import describe
-from quorumbook.cluster.load.benchmark import LOADS, machine
-from quorumbook.cluster.load.flow import Flow, read_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.replaying import replay_flow
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
+from quorumbook.cluster.cli.commands.bench import describe
+from quorumbook.cluster.demo.load.benchmark import LOADS, machine
+from quorumbook.cluster.demo.load.flow import Flow, read_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.replaying import replay_flow
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.node.domain.codes import Code
 from tests.benchmarks import sustained, web
 from tests.benchmarks.builds import THIS, Build

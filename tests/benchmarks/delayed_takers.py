@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.markets.model import Rule
 from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.event_routes import select_events

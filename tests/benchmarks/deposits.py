@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 from tests.support.arbitrum.fast_exchange import FastExchange, running_fast_exchange
 
 _DEPOSITS = 10

@@ -13,9 +13,9 @@ import sys
 from pathlib import Path
 from time import perf_counter_ns
 
-from quorumbook.cluster.load.flow import Flow, read_flow
-from quorumbook.cluster.load.flow_frames import FRAME_SIZE, PARTICIPANTS, encode
-from quorumbook.cluster.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow import Flow, read_flow
+from quorumbook.cluster.demo.load.flow_frames import FRAME_SIZE, PARTICIPANTS, encode
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
 from quorumbook.node._pure import build_form
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms

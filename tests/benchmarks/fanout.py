@@ -23,13 +23,13 @@ import uvloop
 
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address, Connection
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import Delivery, frame_offsets, latencies
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import Delivery, frame_offsets, latencies
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import await_leader
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.events import ORDER_FILLED, ORDER_RESTED
 from quorumbook.node.protocol import messages

@@ -23,16 +23,16 @@ from typing import Final, NamedTuple
 from quorumbook.client.commands.batch import NewOrder
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.record_types.records import OrderRecord, parse_orders
-from quorumbook.cluster.markets.cells import read_taker_delay
-from quorumbook.cluster.markets.maker.blocking import behind
-from quorumbook.cluster.markets.maker.changes import Placement
-from quorumbook.cluster.markets.maker.ladder import Grid
-from quorumbook.cluster.markets.maker.ledger import Ledger
-from quorumbook.cluster.markets.maker.prices import STEPS, Prices, step_for
-from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from quorumbook.cluster.markets.model import MarketPlan, Rule
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
+from quorumbook.cluster.services.markets.cells import read_taker_delay
+from quorumbook.cluster.services.markets.maker.blocking import behind
+from quorumbook.cluster.services.markets.maker.changes import Placement
+from quorumbook.cluster.services.markets.maker.ladder import Grid
+from quorumbook.cluster.services.markets.maker.ledger import Ledger
+from quorumbook.cluster.services.markets.maker.prices import STEPS, Prices, step_for
+from quorumbook.cluster.services.markets.maker.spreads import Situation, spread_changes
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.model import MarketPlan, Rule
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce

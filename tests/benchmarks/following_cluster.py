@@ -22,10 +22,10 @@ from aiohttp import web
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.event_types.private_events import OrderFilled
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.output.console import print_lines, print_table
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.benchmarks.following import ALL_LOTS, LIQUIDITY, SECOND_NS
 from tests.benchmarks.recorded_prices import (
@@ -35,7 +35,7 @@ from tests.benchmarks.recorded_prices import (
     read_levels,
     recorded_period,
 )
-from tests.cluster.markets.test_up_markets import started
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.markets import serving_in_thread
 from tests.support.sports import EXAMPLES
 

@@ -21,12 +21,12 @@ from quorumbook.client import Client
 from quorumbook.client.history import History
 from quorumbook.client.history.candles import HOUR_NS
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.load.flow_frames import PARTICIPANTS, encode
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.demo.load.flow_frames import PARTICIPANTS, encode
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.operations.deploy.history import start_history
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.event_routes import event_count

@@ -22,15 +22,15 @@ import click
 from quorumbook.client.history import History, all_items
 from quorumbook.client.history.candles import Chart
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.history.other_servers import move_before
-from quorumbook.cluster.history.partitions import Month
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.markets.maker.report import read_report
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket import data_activity, history_routes
-from quorumbook.cluster.web.polymarket.identifiers import Token
-from quorumbook.cluster.web.routes import past_operations
+from quorumbook.cluster.services.history.other_servers import move_before
+from quorumbook.cluster.services.history.partitions import Month
+from quorumbook.cluster.services.history.retention import remove_before
+from quorumbook.cluster.services.history.writer import HistoryWriter
+from quorumbook.cluster.services.markets.maker.report import read_report
+from quorumbook.cluster.services.web.adapters.polymarket import data_activity, history_routes
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.routes import past_operations
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from tests.support.history.exchange import ME, Exchange

@@ -9,14 +9,14 @@ from typing import Final
 
 import uvloop
 
-from quorumbook.cluster.load.benchmark import MANY_CONNECTIONS
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import Delivery
-from quorumbook.cluster.load.flow_frames import FRAME_SIZE
-from quorumbook.cluster.load.flow_setup import grant_brokers
-from quorumbook.cluster.load.replaying import broker_keys, operator_session
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader
+from quorumbook.cluster.demo.load.benchmark import MANY_CONNECTIONS
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import Delivery
+from quorumbook.cluster.demo.load.flow_frames import FRAME_SIZE
+from quorumbook.cluster.demo.load.flow_setup import grant_brokers
+from quorumbook.cluster.demo.load.replaying import broker_keys, operator_session
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import await_leader
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.commands import RECORD_FRAME
 from quorumbook.node.protocol.command_frames import CommandFrames

@@ -17,14 +17,14 @@ from typing import Final
 
 import orjson
 
-from quorumbook.cluster.markets.maker.ladder import Grid
-from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.maker.odds_lines import Line, read_lines
-from quorumbook.cluster.markets.maker.odds_quotes import odds_changes
-from quorumbook.cluster.markets.maker.spreads import Stake
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.markets.maker.ladder import Grid
+from quorumbook.cluster.services.markets.maker.spreads import Stake
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.cluster.services.markets.sports.odds_lines import Line, read_lines
+from quorumbook.cluster.services.markets.sports.odds_quotes import odds_changes
 from tests.benchmarks.following import _MAKER, AHEAD, DELAY_NS, LIQUIDITY, SECOND_NS, Simulation
 from tests.support.commands import basic as c
 from tests.support.commands.rules import TakerDelaySet

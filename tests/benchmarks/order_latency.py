@@ -25,12 +25,12 @@ import uvloop
 
 from quorumbook.client import Client
 from quorumbook.client.transport.connection import Connection
-from quorumbook.cluster.load.benchmark import machine
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.demo.load.benchmark import machine
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
 from quorumbook.node.domain.terms import Intent
 from tests.benchmarks.fanout import PRICE, prepare, processor_ns
 

@@ -18,11 +18,11 @@ from statistics import median
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client
-from quorumbook.cluster.deploy.web import prepare_web, start_web
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.domain.terms import Intent
 from tests.support.node.past_markets import add_past_markets
 

@@ -19,11 +19,11 @@ from typing import Final, NamedTuple
 
 import uvloop
 
-from quorumbook.cluster.load.benchmark import LOADS, temporary_cluster
-from quorumbook.cluster.load.flow import Flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.benchmark import LOADS, temporary_cluster
+from quorumbook.cluster.demo.load.flow import Flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.replaying import LoadOptions, ReplayResult, replay_flow
+from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks import tigerbeetle
 from tests.benchmarks.builds import THIS
 from tests.benchmarks.by_turns import Figures, Ratio, print_ratios, ratios_of, take_turns

@@ -15,12 +15,12 @@ from tempfile import TemporaryDirectory
 
 import uvloop
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.replaying import LoadOptions, replay_flow
-from quorumbook.cluster.local.certificates import make_authority
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.replaying import LoadOptions, replay_flow
+from quorumbook.cluster.runtime.local.certificates import make_authority
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, start_node, stop_all
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.peers.peer_handshake import PeerIdentity
 from quorumbook.node.consensus.peers.peer_messages import Message, SnapshotChunk

@@ -24,10 +24,10 @@ import pytest
 import structlog
 from aiohttp import web
 
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.domain.terms import MarketState
-from tests.cluster.markets.resolvers.fast_time import run_fast
-from tests.cluster.markets.resolvers.world import at, now, running_world
+from tests.cluster.services.markets.resolvers.fast_time import run_fast
+from tests.cluster.services.markets.resolvers.world import at, now, running_world
 from tests.support.sports import TOKEN, VARIABLES, settings
 
 Entry = dict[str, Any]

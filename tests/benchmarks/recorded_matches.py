@@ -26,12 +26,13 @@ import structlog
 from aiohttp import web
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets import match_scheduler, scheduler
-from quorumbook.cluster.markets.resolvers import resolver
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
+from quorumbook.cluster.services.markets import scheduler
+from quorumbook.cluster.services.markets.resolvers import resolver
+from quorumbook.cluster.services.markets.sports import match_scheduler
 from quorumbook.node.domain.terms import Intent, MarketState
-from tests.cluster.markets.resolvers.fast_time import run_fast
-from tests.cluster.markets.resolvers.world import World, at, now, running_world
+from tests.cluster.services.markets.resolvers.fast_time import run_fast
+from tests.cluster.services.markets.resolvers.world import World, at, now, running_world
 from tests.support.markets import USDC
 from tests.support.sports import TOKEN, VARIABLES, settings
 

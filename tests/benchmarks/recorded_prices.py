@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import Final
 
-from quorumbook.cluster.markets.maker.prices import chance
+from quorumbook.cluster.services.markets.maker.prices import chance
 
 SECONDS: Final = 60
 PAST_SECONDS: Final = 1_260

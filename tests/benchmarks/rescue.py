@@ -19,19 +19,28 @@ from typing import Final
 
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.settlement.procedures import paying_everybody, payment_plan
-from quorumbook.cluster.settlement.published.batches import show_nothing
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, write
-from quorumbook.cluster.settlement.state_tree.state import PoolState, State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.services.settlement.procedures import paying_everybody, payment_plan
+from quorumbook.cluster.services.settlement.published.batches import show_nothing
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload, write
+from quorumbook.cluster.services.settlement.state_tree.state import PoolState, State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.contracts import artefacts
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.wallet.keccak import keccak
-from tests.cluster.settlement.published.vaults import ALICE, BOB, LATE, THIEF, A, B, Exchange, T
+from tests.cluster.services.settlement.published.vaults import (
+    ALICE,
+    BOB,
+    LATE,
+    THIEF,
+    A,
+    B,
+    Exchange,
+    T,
+)
 from tests.support.settlement.development_chain import running
 
 MARKETS: Final = 1_000

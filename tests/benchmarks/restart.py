@@ -18,14 +18,19 @@ from typing import Final
 
 import uvloop
 
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.load.replaying import operator_session
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_all, stop_nodes
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.demo.load.replaying import operator_session
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import (
+    await_leader,
+    start_node,
+    stop_all,
+    stop_nodes,
+)
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.process_usage import memory_mib, processor_seconds

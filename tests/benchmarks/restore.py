@@ -15,11 +15,11 @@ from tempfile import TemporaryDirectory
 import click
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
-from quorumbook.cluster.launch.upkeep.dump_archive import JOBS
-from quorumbook.cluster.launch.upkeep.dumps import dump_of, own_dumps
-from quorumbook.cluster.launch.upkeep.history_load import load_history
-from tests.cluster.launch.test_database_loss import Traders
-from tests.cluster.web.test_crowd import Site
+from quorumbook.cluster.operations.launch.upkeep.dump_archive import JOBS
+from quorumbook.cluster.operations.launch.upkeep.dumps import dump_of, own_dumps
+from quorumbook.cluster.operations.launch.upkeep.history_load import load_history
+from tests.cluster.operations.launch.test_database_loss import Traders
+from tests.cluster.services.web.test_crowd import Site
 from tests.support.history.made_up_past import MadeUpPast
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.public_file import SERVER

@@ -16,7 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node._pure import build_form
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, limits, terms

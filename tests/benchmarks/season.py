@@ -10,11 +10,11 @@ from threading import Event
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.catalogue.play_tables import change_settings
-from quorumbook.cluster.catalogue.season_totals import PAUSE_SECONDS, save_next_page
-from quorumbook.cluster.catalogue.seasons import begin_season
-from quorumbook.cluster.catalogue.store import LIMITS
-from quorumbook.cluster.web.play import admit
+from quorumbook.cluster.runtime.catalogue.play_tables import change_settings
+from quorumbook.cluster.runtime.catalogue.season_totals import PAUSE_SECONDS, save_next_page
+from quorumbook.cluster.runtime.catalogue.seasons import begin_season
+from quorumbook.cluster.runtime.catalogue.store import LIMITS
+from quorumbook.cluster.services.web.play import admit
 from tests.support.history.many_members import fill
 from tests.support.history.postgresql_server import PostgresqlServer
 

@@ -5,7 +5,7 @@ from itertools import islice
 from struct import Struct
 from typing import Final
 
-from quorumbook.cluster.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.genesis import Genesis, default_limits

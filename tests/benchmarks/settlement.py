@@ -9,7 +9,7 @@ from collections.abc import Callable
 from random import Random
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.domain.genesis import default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import BATCH_GAS, BATCHES_PENDING

@@ -7,7 +7,7 @@ import sys
 from typing import Final
 
 from quorumbook.chaos.simulation import quiet_logs
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
 from tests.benchmarks.crowds import RETAIL
 from tests.benchmarks.settlement_runs import Run, measure_run
 

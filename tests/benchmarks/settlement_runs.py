@@ -20,11 +20,11 @@ from quorumbook.chaos.simulation.chain.vault import SimulatedVault
 from quorumbook.chaos.simulation.network import Network
 from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Header, VaultSettings
-from quorumbook.cluster.output.console import print_lines, print_table
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, Header, VaultSettings
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from quorumbook.config.settler import EVERY_MS
 from tests.benchmarks import settled_stage as stage
 from tests.benchmarks.crowds import HOT, PING_PONG, RETAIL, Crowd

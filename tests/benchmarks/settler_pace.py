@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.settlement.settler.settler import PollIntervals
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals
 from quorumbook.config.settler import EVERY_MS
 from tests.support.reference_model.settlement import SettlementWorld
 

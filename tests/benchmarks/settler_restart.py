@@ -15,15 +15,19 @@ from statistics import median
 from tempfile import TemporaryDirectory
 from time import process_time
 
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_chain import Header, VaultSettings
-from quorumbook.cluster.settlement.ledger.ledger import Totals
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles, SavedBatch
-from quorumbook.cluster.settlement.settler.root_verifier import STATE_EVERY
-from quorumbook.cluster.settlement.state_tree.encoding import decode
-from quorumbook.cluster.settlement.state_tree.root_ledger import Inbox, RootLedger, SealedBatch
-from quorumbook.cluster.settlement.state_tree.solvency import Solvency
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_chain import Header, VaultSettings
+from quorumbook.cluster.services.settlement.ledger.ledger import Totals
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles, SavedBatch
+from quorumbook.cluster.services.settlement.settler.root_verifier import STATE_EVERY
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import (
+    Inbox,
+    RootLedger,
+    SealedBatch,
+)
+from quorumbook.cluster.services.settlement.state_tree.solvency import Solvency
 
 TERMS = VaultSettings(1, b"v" * 20, (1).to_bytes(20), 2, (), 1, 3)
 FILLS = 22 * 60

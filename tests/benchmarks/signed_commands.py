@@ -22,13 +22,13 @@ import uvloop
 from nacl.signing import SigningKey
 
 from quorumbook import Client, Intent
-from quorumbook.cluster.load.benchmark import machine
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import frame_offsets
-from quorumbook.cluster.local.deployment import Deployment, read_key
-from quorumbook.cluster.output.failure import VotesMissingError
-from quorumbook.cluster.venue.clients import trade
-from quorumbook.cluster.venue.roles import require_signatures
+from quorumbook.cluster.demo.load.benchmark import machine
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import frame_offsets
+from quorumbook.cluster.runtime.local.deployment import Deployment, read_key
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.runtime.venue.roles import require_signatures
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.protocol.command_frames import CommandFrames

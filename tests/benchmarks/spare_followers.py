@@ -17,8 +17,8 @@ from quorumbook.chaos.simulation.link import CUT, LinkFault
 from quorumbook.chaos.simulation.quiet_logs import silence
 from quorumbook.chaos.simulation.scripts.script import Script
 from quorumbook.chaos.simulation.seed_run import _bury
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.consensus.raft.raft_core import GROUP
 from quorumbook.node.consensus.raft.timing import Timing

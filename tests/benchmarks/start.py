@@ -11,7 +11,7 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
-from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from tests.benchmarks.process_usage import processor_seconds
 from tests.support.paths import ROOT
 

@@ -10,9 +10,9 @@ from random import Random
 from time import process_time
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.payload import read
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.tree import rebuild
+from quorumbook.cluster.runtime.chain.payload import read
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.tree import rebuild
 from tests.benchmarks.crowds import RETAIL, Crowd
 from tests.benchmarks.settled_stage import SettledVenue
 from tests.support.settlement.publisher import Publisher

@@ -29,13 +29,18 @@ from typing import Final
 
 import uvloop
 
-from quorumbook.cluster.commands.bench import describe
-from quorumbook.cluster.load.benchmark import machine
-from quorumbook.cluster.load.delivery import Delivery, latencies
-from quorumbook.cluster.local.processes import await_leader, await_stopped, signal_node, spawn_node
-from quorumbook.cluster.local.programs import Program
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.cli.commands.bench import describe
+from quorumbook.cluster.demo.load.benchmark import machine
+from quorumbook.cluster.demo.load.delivery import Delivery, latencies
+from quorumbook.cluster.runtime.local.processes import (
+    await_leader,
+    await_stopped,
+    signal_node,
+    spawn_node,
+)
+from quorumbook.cluster.runtime.local.programs import Program
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node.consensus.journal.journal_segment import segment_name
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.large_book import LargeBook, large_book, per_second

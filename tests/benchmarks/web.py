@@ -23,13 +23,13 @@ import uvloop
 from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 
 from quorumbook.client import Client
-from quorumbook.cluster.deploy.web import prepare_web, start_web
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.web.administration import create_key
-from quorumbook.cluster.web.serving.operations import Access
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.web.administration import create_key
+from quorumbook.cluster.services.web.serving.operations import Access
 from quorumbook.node.domain.terms import Intent
 from tests.support.web.browser import Browser
 

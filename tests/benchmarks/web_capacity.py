@@ -22,15 +22,15 @@ from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.web import server_key_file
-from quorumbook.cluster.local.processes import signal_node
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.web.login.logins import key_secret, new_key
-from quorumbook.cluster.web.login.server_key import read_server_key
-from quorumbook.cluster.web.login.tables import KEYS
-from quorumbook.cluster.web.serving.operations import Access
-from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
-from quorumbook.cluster.web.venue.owners import owner_text
+from quorumbook.cluster.operations.deploy.web import server_key_file
+from quorumbook.cluster.runtime.local.processes import signal_node
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.web.login.logins import key_secret, new_key
+from quorumbook.cluster.services.web.login.server_key import read_server_key
+from quorumbook.cluster.services.web.login.tables import KEYS
+from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.services.web.venue.owners import owner_text
 from quorumbook.node.domain.terms import Intent
 from tests.benchmarks.web import Stage, staged
 

@@ -8,7 +8,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.services.web.settings import load_settings
 from tests.released.installed import Cluster, Installed
 from tests.released.kinds.member import approved_key
 from tests.released.rolling import open_market

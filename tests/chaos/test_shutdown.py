@@ -76,7 +76,7 @@ def run(program: str) -> "subprocess.CompletedProcess[str]":
 @pytest.mark.parametrize(
     ("module", "function", "kind"),
     [
-        ("quorumbook.cluster.local.processes", "end_on_sigterm", "SIGTERM"),
+        ("quorumbook.cluster.runtime.local.processes", "end_on_sigterm", "SIGTERM"),
         ("quorumbook.chaos.shutdown", "exit_on_first_signal", "SIGTERM"),
         ("quorumbook.chaos.shutdown", "exit_on_first_signal", "SIGINT"),
     ],

@@ -12,19 +12,25 @@ from tests.support.paths import ROOT
 Command = tuple[str, ...]
 
 _CRITICAL: Final = (
-    *("node/", "contracts/", "cluster/settlement/", "cluster/chain/"),
+    *("node/", "contracts/", "cluster/services/settlement/", "cluster/runtime/chain/"),
     *("tests/support/", "tests/conftest.py"),
 )
 """A mistake here can lose money, or hide one that does. Such a change gets all of `.ci/run`."""
 _WIDELY_USED: Final = (
-    *("client/", "config/", "cluster/commands/", "cluster/deploy/", "cluster/local/"),
-    *("cluster/monitoring/", "cluster/output/", "cluster/service/"),
+    *(
+        "client/",
+        "config/",
+        "cluster/cli/commands/",
+        "cluster/operations/deploy/",
+        "cluster/runtime/local/",
+    ),
+    *("cluster/operations/monitoring/", "cluster/runtime/output/", "cluster/runtime/service/"),
 )
 """The tests of many other folders depend on these."""
 _PRODUCT: Final = ("chaos/", "client/", "cluster/", "config/", "quorumbook/")
 _PAGE: Final = "cluster/web/page"
 _NPM_PACKAGES: Final = (_PAGE, "cluster/web/typescript")
-_BROWSER_TESTS: Final = ("tests/cluster/web/test_page.py",)
+_BROWSER_TESTS: Final = ("tests/cluster/services/web/test_page.py",)
 """All browser tests are slow. This file visits every screen."""
 _PAGE_MARKS: Final = ("web/page", '"page"')
 """A test that contains one of these may read the page's files."""
@@ -64,7 +70,7 @@ def _mirror_of(file: str) -> str | None:
     if file.startswith(f"{_PAGE}/"):
         return "tests/architecture"  # The page's own tests run with npm, and in a browser.
     folders = PurePosixPath(file.removeprefix("tests/")).parent.parts
-    depth = 2 if folders[:1] in {("cluster",), ("node",)} else 1
+    depth = {("cluster",): 3, ("node",): 2}.get(folders[:1], 1)
     mirror = "/".join(("tests", *folders[:depth]))
     return mirror if len(folders) >= depth and (ROOT / mirror).is_dir() else None
 

@@ -27,8 +27,8 @@ def chosen(target: str, *changed: str) -> list[str]:
     [
         "node/engine/venue.py",
         "contracts/src/Vault.sol",
-        "cluster/settlement/settler/chain_watcher.py",
-        "cluster/chain/sender.py",
+        "cluster/services/settlement/settler/chain_watcher.py",
+        "cluster/runtime/chain/sender.py",
         "tests/support/terminal.py",
         "tests/conftest.py",
     ],
@@ -38,14 +38,14 @@ def test_change_to_code_that_guards_money_gets_all_of_ci(file: str) -> None:
 
 
 def test_route_gets_the_static_checks_the_quick_tests_and_its_mirror() -> None:
-    route = "cluster/web/routes/orders.py"
+    route = "cluster/services/web/routes/orders.py"
 
     assert plan(route)[0] == "make -j2 lint types imports docs"
     assert "tests.released names" in plan(route)[1]
-    assert "--ignore=tests/cluster/web" in chosen("quick", route)
-    assert "--ignore=tests/cluster/history" not in chosen("quick", route)
-    assert "tests/cluster/web" in chosen("test", route)
-    assert "tests/cluster/history" not in chosen("test", route)
+    assert "--ignore=tests/cluster/services/web" in chosen("quick", route)
+    assert "--ignore=tests/cluster/services/history" not in chosen("quick", route)
+    assert "tests/cluster/services/web" in chosen("test", route)
+    assert "tests/cluster/services/history" not in chosen("test", route)
 
 
 def test_guide_gets_the_slow_test_that_follows_it() -> None:
@@ -57,8 +57,8 @@ def test_page_is_built_and_opened_in_a_browser() -> None:
     source = "cluster/web/page/src/main.ts"
 
     assert "npm run --silent --prefix cluster/web/page check" in plan(source)
-    assert chosen("test-slow", source) == ["tests/cluster/web/test_page.py"]
-    assert "tests/cluster/web/test_site.py" in chosen("test", source)
+    assert chosen("test-slow", source) == ["tests/cluster/services/web/test_page.py"]
+    assert "tests/cluster/services/web/test_site.py" in chosen("test", source)
 
 
 def test_test_in_another_folder_runs_if_it_imports_the_changed_module() -> None:
@@ -70,14 +70,20 @@ def test_changed_test_runs_although_make_test_leaves_it_out() -> None:
 
 
 def test_changed_slow_test_runs_and_a_deleted_one_is_not_asked_for() -> None:
-    slow = "tests/cluster/web/test_page_site.py"
+    slow = "tests/cluster/services/web/test_page_site.py"
 
-    assert chosen("test-slow", slow, "tests/cluster/web/test_gone.py") == [slow]
+    assert chosen("test-slow", slow, "tests/cluster/services/web/test_gone.py") == [slow]
 
 
 @pytest.mark.parametrize(
     "file",
-    ["pyproject.toml", "cluster/granter.py", "cluster/new/part.py", "client/client.py", "odd/name"],
+    [
+        "pyproject.toml",
+        "cluster/services/play/granter.py",
+        "cluster/new/part.py",
+        "client/client.py",
+        "odd/name",
+    ],
 )
 def test_unknown_or_widely_used_file_gets_all_of_make_test(file: str) -> None:
     assert "make test" in plan(file)

@@ -12,9 +12,14 @@ import uvloop
 from quorumbook.client import Client
 from quorumbook.client.event_types.private_events import OrderRested
 from quorumbook.client.timing import ClientTiming
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, await_stopped, start_node, stop_all
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import (
+    await_leader,
+    await_stopped,
+    start_node,
+    stop_all,
+)
 from quorumbook.node.domain.terms import Intent
 
 pytestmark = pytest.mark.integration

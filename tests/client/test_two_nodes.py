@@ -16,15 +16,15 @@ from quorumbook.client.streams import two_nodes
 from quorumbook.client.streams.compared_fields import NAMES
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.members import access
-from quorumbook.cluster.members.access import MemberAccess
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue import clients
-from quorumbook.cluster.venue.created import require_created_market
-from quorumbook.cluster.venue.roles import protect_cluster
+from quorumbook.cluster.operations.members import access
+from quorumbook.cluster.operations.members.access import MemberAccess
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.runtime.venue.created import require_created_market
+from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.encoding import encode_refused

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local.status import fetch
-from quorumbook.cluster.web.settings import load_settings
-from tests.cluster.monitoring.test_dashboards import queries
+from quorumbook.cluster.runtime.local.status import fetch
+from quorumbook.cluster.services.web.settings import load_settings
+from tests.cluster.operations.monitoring.test_dashboards import queries
 from tests.support.monitoring.alert_stack import Notice, alert_stack
 from tests.support.monitoring.exposition import Series, parse, program_series, unmatched
 from tests.support.monitoring.rule_file import read_rules
@@ -52,7 +52,7 @@ def test_every_alert_rule_uses_metrics_that_exist(cluster: Terminal, tmp_path: P
 def test_every_dashboard_uses_metrics_that_exist(cluster: Terminal, tmp_path: Path) -> None:
     exposed = [*node_series(cluster), *program_series(tmp_path)]
 
-    # tests/cluster/web/test_order_traces.py has a web process for the others.
+    # tests/cluster/services/web/test_order_traces.py has a web process for the others.
     own = [query for query in queries() if "quorumbook_web_" not in query]
     assert [one for query in own for one in unmatched(query, exposed)] == []
 

@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
+from quorumbook.cluster.operations.public_file.alert_settings import alertmanager_settings
 from tests.support.free_ports import free_ports
 from tests.support.waiting import wait_until
 

@@ -7,12 +7,12 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.deploy.programs import CLAIMER
-from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, open_budget
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.operations.deploy.programs import CLAIMER
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.claimer.budget import DAY_SECONDS, open_budget
+from tests.cluster.services.web.conftest import Venue
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts
 from tests.support.terminal import Terminal

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.machines.server_settings import CONNECTIONS_OF_A_WEB_PROCESS
-from quorumbook.cluster.web.venue.history_threads import THREADS
+from quorumbook.cluster.operations.machines.server_settings import CONNECTIONS_OF_A_WEB_PROCESS
+from quorumbook.cluster.services.web.venue.history_threads import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook import config
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import HOUR_NS, MarketsFileError
-from quorumbook.cluster.markets.pictures import load_pictures
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketsFileError
+from quorumbook.cluster.services.markets.pictures import load_pictures
 
 EXAMPLE = Path(config.__file__).parent / "examples" / "markets.toml"
 

@@ -5,8 +5,8 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.deploy.programs import GRANTER
-from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.operations.deploy.programs import GRANTER
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts
 from tests.support.waiting import wait_until

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.programs import RECORDER
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from tests.cluster.history.test_gap import SMALL, requote
+from quorumbook.cluster.operations.deploy.programs import RECORDER
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from tests.cluster.services.history.test_gap import SMALL, requote
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts
 from tests.support.terminal import running_cluster

@@ -6,11 +6,11 @@ import pytest
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.programs import MAKER, NODE
-from quorumbook.cluster.venue import clients
-from tests.cluster.markets.house.running_house import FILLED
-from tests.cluster.markets.house.test_deployed import bet
-from tests.cluster.markets.test_up_markets import started
+from quorumbook.cluster.operations.deploy.programs import MAKER, NODE
+from quorumbook.cluster.runtime.venue import clients
+from tests.cluster.services.markets.house.running_house import FILLED
+from tests.cluster.services.markets.house.test_deployed import bet
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts
 from tests.support.reference.league import local_league

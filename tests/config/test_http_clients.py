@@ -11,14 +11,14 @@ from typing import Final
 import pytest
 
 from quorumbook.client.web import requests as web_api
-from quorumbook.cluster.backups import s3
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.markets import pictures
-from quorumbook.cluster.markets.resolvers.json_address import JsonReader
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.source import JsonAddress
-from quorumbook.cluster.monitoring import firing_alerts
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.service import firing_alerts
+from quorumbook.cluster.services.backups import s3
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.markets import pictures
+from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.source import JsonAddress
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from quorumbook.node.telemetry import trace_senders
@@ -155,7 +155,7 @@ _USERS: Final = (
     # Each of these is one of CLIENTS.
     "client/agent/",
     "client/web/",
-    "cluster/backups/s3",
+    "cluster/services/backups/s3",
     "node/telemetry/opentelemetry_sender.py",
 )
 

@@ -9,7 +9,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from quorumbook.cluster.launch.upkeep.reporter import (
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.launch.upkeep.reporter import (
     DATABASE,
     DUMPED,
     STATUS,
@@ -17,9 +18,8 @@ from quorumbook.cluster.launch.upkeep.reporter import (
     Reporter,
     Status,
 )
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.service.health import serve
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.alert_stack import Notice, alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
 from quorumbook.config.outgoing import asynchronous, blocking, retries
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry, shown
 from quorumbook.config.outgoing.proxies import proxy_of

@@ -9,7 +9,7 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.settlement.signers.key_signers import make_key
+from quorumbook.cluster.services.settlement.signers.key_signers import make_key
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.caused_alerts import CausedAlerts

@@ -6,10 +6,10 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.deploy.settlement import METRICS_PORT
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.settlement import METRICS_PORT
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
 from tests.support.monitoring import settlement_faults
 from tests.support.monitoring.alert_stack import alert_stack
 from tests.support.monitoring.background_trading import prepare

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.releases.services import why_unready
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.service.steps import StepMetrics, watched_step
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.cluster.runtime.service.steps import StepMetrics, watched_step
 from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.alert_stack import alert_stack

@@ -14,13 +14,13 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.deploy.web import prepare_web
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import ensure_key
-from quorumbook.cluster.local.processes import stop_nodes
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.settlement.signers.key_signers import make_key
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.web import prepare_web
+from quorumbook.cluster.runtime.local.deployment import ensure_key
+from quorumbook.cluster.runtime.local.processes import stop_nodes
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.settlement.signers.key_signers import make_key
+from quorumbook.cluster.services.web.settings import load_settings
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import Exchange
 from tests.support.history.nats_server import nats_server

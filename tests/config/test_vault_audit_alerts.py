@@ -8,8 +8,8 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from tests.cluster.settlement.published.vaults import Exchange, T
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from tests.cluster.services.settlement.published.vaults import Exchange, T
 from tests.config.test_systemd_units import HOSTS
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.alert_stack import alert_stack

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
+from quorumbook.cluster.cli.app import app
 from quorumbook.contracts import anvil
 
 pytestmark = pytest.mark.integration

@@ -10,11 +10,11 @@ import pytest
 from click.testing import CliRunner
 from hexbytes import HexBytes
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import executing
-from quorumbook.cluster.chain.deployment import deploy_usdc, deploy_vault
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import executing
+from quorumbook.cluster.runtime.chain.deployment import deploy_usdc, deploy_vault
 from quorumbook.contracts import deploy
-from tests.cluster.settlement.test_rpc_nodes import FaultyNode
+from tests.cluster.services.settlement.test_rpc_nodes import FaultyNode
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

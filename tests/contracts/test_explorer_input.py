@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from eth_abi.abi import decode
 
-from quorumbook.cluster.chain.deployment import write_explorer_input
+from quorumbook.cluster.runtime.chain.deployment import write_explorer_input
 from quorumbook.contracts import artefacts, deploy, explorer_input, toolchain
 from tests.contracts.test_forge import needs_node
 from tests.support.settlement.development_chain import Development

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
 from quorumbook.contracts.json_rpc import BusyError, NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from tests.support.settlement.rpc_provider import KEY, CannedResponse, Provider, refused

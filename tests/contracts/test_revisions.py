@@ -8,18 +8,25 @@ import msgspec
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.monitoring.vault_checks import check_vault
-from quorumbook.cluster.settlement.bound_vault import BoundVault, vault_file
-from quorumbook.cluster.settlement.procedures import final_prices, signed_results
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.monitoring.vault_checks import check_vault
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.deployment import deploy_vault
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.services.settlement.bound_vault import BoundVault, vault_file
+from quorumbook.cluster.services.settlement.procedures import final_prices, signed_results
 from quorumbook.contracts import deploy
-from tests.cluster.settlement.published.vaults import ALICE, BOB, GUARDIAN, A, Exchange, trade
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_vault_version_2 import signed
+from tests.cluster.services.settlement.published.vaults import (
+    ALICE,
+    BOB,
+    GUARDIAN,
+    A,
+    Exchange,
+    trade,
+)
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_vault_version_2 import signed
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 

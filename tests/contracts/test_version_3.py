@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.deployment import deploy_vault
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 from quorumbook.contracts import deploy
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of
-from tests.cluster.settlement.test_key_rotation import Operators
-from tests.cluster.settlement.test_vault_version_2 import balance, signed
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of
+from tests.cluster.services.settlement.test_key_rotation import Operators
+from tests.cluster.services.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.root_vault import RootVault
 

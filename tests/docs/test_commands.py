@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import click
 
-from quorumbook.cluster.app import app
+from quorumbook.cluster.cli.app import app
 from tests.support.paths import ROOT
 
 PROTOCOL = set(ROOT.glob("docs/protocol*.md"))

@@ -13,11 +13,11 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.chain.vault_interface import Interface
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.chain.wallet import send
-from quorumbook.cluster.machines.roles import read_roles
-from quorumbook.cluster.settlement.signers.key_signers import read_key
+from quorumbook.cluster.operations.machines.roles import read_roles
+from quorumbook.cluster.runtime.chain.vault_interface import Interface
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.chain.wallet import send
+from quorumbook.cluster.services.settlement.signers.key_signers import read_key
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.deploy import local_account
 from quorumbook.contracts.devchain.accounts import development_keys

@@ -13,9 +13,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.local_cluster import find_cluster
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.runtime.local.processes import stop_all
 from tests.docs.test_play_launch import type_in
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal

@@ -11,7 +11,7 @@ from tests.support.namespaces.network import isolated_network
 from tests.support.paths import ROOT
 
 _TAKE_ADDRESS = """python - <<END
-from quorumbook.cluster.launch.machine import Machine
+from quorumbook.cluster.operations.launch.machine import Machine
 Machine().take_public_address("10.0.0.111", 7400)
 Machine().check("10.0.0.111", [])
 END

@@ -15,11 +15,15 @@ from urllib.parse import urlsplit
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, holds_cluster, open_deployment
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.runtime.local.deployment import (
+    DEFAULT_BASE_PORT,
+    holds_cluster,
+    open_deployment,
+)
+from quorumbook.cluster.runtime.local.processes import stop_all
 from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until

@@ -1,4 +1,4 @@
-"""The tutorial's files and commands, run as shown. tests/cluster/load has its first step."""
+"""The tutorial's files and commands, run as shown. tests/cluster/demo/load has its first step."""
 
 import re
 import shlex
@@ -10,10 +10,10 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook import Client, SyncClient
-from quorumbook.cluster.app import app
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.node.domain.terms import MarketState
 from tests.docs.test_first_bot import follow_first_bot
 from tests.support.paths import ROOT

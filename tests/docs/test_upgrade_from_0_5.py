@@ -43,8 +43,8 @@ _SHARED: Final = 13
 """This node's machine also has a web process, which 0.5.0 allowed."""
 _WITH_BUCKET: Final = """python - <<END
 import os, pathlib, time
-from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch.operator_folder import own_files
+from quorumbook.cluster.services.backups.store import open_files
+from quorumbook.cluster.operations.launch.operator_folder import own_files
 own = own_files(pathlib.Path("exchange"))
 files, folder = open_files(own.file.backups, os.environ), "settings/" + own.cluster_id
 applied = [one.name for one in files.below(folder + "/applied")]

@@ -14,7 +14,7 @@ class Group(NamedTuple):
 
 
 _ENGINE: Final = "quorumbook.node.engine"
-_HOUSE: Final = "quorumbook.cluster.markets.maker.house"
+_HOUSE: Final = "quorumbook.cluster.services.markets.maker.house"
 
 GROUPS: Final = {
     "trading": Group(
@@ -55,9 +55,12 @@ GROUPS: Final = {
             "house_cash": f"{_HOUSE}.cash",
             "house_exposure": f"{_HOUSE}.exposure",
             "house_offers": f"{_HOUSE}.offers",
-            "house_prices": "quorumbook.cluster.catalogue.parlay_prices",
+            "house_prices": "quorumbook.cluster.runtime.catalogue.parlay_prices",
         },
-        ("tests/cluster/markets/house", "--ignore=tests/cluster/markets/house/test_deployed.py"),
+        (
+            "tests/cluster/services/markets/house",
+            "--ignore=tests/cluster/services/markets/house/test_deployed.py",
+        ),
     ),
     "progress": Group(
         {"progress_watch": "quorumbook.node.progress_watch"},

@@ -11,15 +11,20 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import Delivery
-from quorumbook.cluster.load.demonstration import await_agreement, free_base_port
-from quorumbook.cluster.load.flow_frames import FRAME_SIZE, encode
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_setup import FlowSetup, prepare_flow
-from quorumbook.cluster.load.replaying import operator_session
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, await_stopped, start_node, stop_all
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import Delivery
+from quorumbook.cluster.demo.load.demonstration import await_agreement, free_base_port
+from quorumbook.cluster.demo.load.flow_frames import FRAME_SIZE, encode
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_setup import FlowSetup, prepare_flow
+from quorumbook.cluster.demo.load.replaying import operator_session
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import (
+    await_leader,
+    await_stopped,
+    start_node,
+    stop_all,
+)
 from quorumbook.node.audit.verify import verify
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import PLACE

@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.status import fetch_status
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.status import fetch_status
 from quorumbook.node import passing_errors
 from quorumbook.node.passing_errors import (
     EXIT_TRY_AGAIN,

@@ -11,10 +11,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final, Self
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import open_to_stop
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import open_to_stop
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.support.installations import install
 from tests.support.paths import ROOT
 

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.app import app
+from quorumbook.cluster.cli.app import app
 from tests.released.command_names import commands, paths
 from tests.released.python_names import documented
 from tests.support.paths import ROOT

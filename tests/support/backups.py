@@ -11,10 +11,10 @@ from typing import Any, Final
 
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.backups.log_copy import LogCopy
-from quorumbook.cluster.backups.schedule import Periods, Schedule
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.services.backups.log_copy import LogCopy
+from quorumbook.cluster.services.backups.schedule import Periods, Schedule
+from quorumbook.cluster.services.backups.store import Store
 from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.audit.replay import Replay, StateDigests
 from quorumbook.node.consensus.journal.journal import Journal, JournalEntry

@@ -11,8 +11,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs, unquote, urlsplit
 
-from quorumbook.cluster.backups.s3 import S3Files
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.services.backups.s3 import S3Files
+from quorumbook.cluster.services.backups.store import Store
 
 ADDRESS = "s3://bucket/exchange"
 Refusal = tuple[int, str] | None

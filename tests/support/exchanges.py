@@ -7,13 +7,13 @@ from typing import Any
 
 from click.testing import Result
 
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.starting import start_exchange
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.output.failure import VOTE_COUNTED
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.starting import start_exchange
+from quorumbook.cluster.runtime.local.deployment import Plan
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.output.failure import VOTE_COUNTED
 from tests.support.terminal import Terminal
 
 

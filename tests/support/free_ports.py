@@ -2,7 +2,7 @@
 
 from itertools import islice
 
-from quorumbook.cluster.load.demonstration import cluster_ports, free_base_port
+from quorumbook.cluster.demo.load.demonstration import cluster_ports, free_base_port
 
 
 def free_ports(count: int) -> list[int]:

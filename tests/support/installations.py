@@ -14,7 +14,7 @@ from tests.support.paths import ROOT
 
 _COMMAND: Final = """\
 #!{python}
-from {app} import main
+from quorumbook.cluster.__main__ import main
 main()
 """
 
@@ -27,9 +27,8 @@ def install(folder: Path, sources: Path = ROOT) -> Path:
     (Path(packages) / "release.pth").write_text("".join(f"{place}\n" for place in places))
     write_version(folder, sources)
     commands = folder / "bin"
-    app = "quorumbook.cluster.app" if (sources / "quorumbook").exists() else "cluster.app"
     command = commands / "quorumbook"
-    command.write_text(_COMMAND.format(python=commands / "python", app=app))
+    command.write_text(_COMMAND.format(python=commands / "python"))
     command.chmod(0o755)
     return commands
 

@@ -4,7 +4,7 @@ from typing import Any
 
 from aiohttp import web
 
-from tests.cluster.markets.resolvers.world import at
+from tests.cluster.services.markets.resolvers.world import at
 
 SOURCE = """
 [[matches]]

@@ -6,8 +6,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import await_leader, spawn_node, stop_nodes
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.processes import await_leader, spawn_node, stop_nodes
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

@@ -16,8 +16,8 @@ from aiohttp import web
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.venue.deposits import credit
+from quorumbook.cluster.runtime.venue.deposits import credit
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue

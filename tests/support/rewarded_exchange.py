@@ -4,10 +4,10 @@ from itertools import count
 from typing import Final
 
 from quorumbook.client.history.database import Database
-from quorumbook.cluster.catalogue import reward_tables, reward_terms
-from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms
-from quorumbook.cluster.history.writer import FEEDS, HistoryWriter
-from quorumbook.cluster.rewards.calculator import Calculator
+from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms
+from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter
+from quorumbook.cluster.services.rewards.calculator import Calculator
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from tests.support.commands import basic as c

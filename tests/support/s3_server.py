@@ -13,8 +13,8 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.s3 import S3Files
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.s3 import S3Files
 from tests.support.free_ports import free_ports
 from tests.support.suspending import suspended
 

@@ -6,11 +6,16 @@ from pathlib import Path
 from typing import Any
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment, holds_cluster, read_key
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.status import Confirmation, fetch_status
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import (
+    Plan,
+    create_deployment,
+    holds_cluster,
+    read_key,
+)
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.status import Confirmation, fetch_status
+from quorumbook.cluster.runtime.venue.clients import read
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from aiohttp import web
 
 from quorumbook import config
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.times import at_text
 
 TOKEN = "a-token-for-tests"  # noqa: S105
 VARIABLES = ("QUORUMBOOK_FEED_FOOTBALL", "QUORUMBOOK_FEED_PANDASCORE")

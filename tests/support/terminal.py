@@ -9,10 +9,15 @@ from typing import Any
 
 from click.testing import CliRunner, Result
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment, open_deployment
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import (
+    Deployment,
+    Plan,
+    create_deployment,
+    open_deployment,
+)
+from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.waiting import PATIENCE_SECONDS, wait_until
 

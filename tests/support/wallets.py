@@ -1,6 +1,6 @@
 """Deterministic test wallets that sign key registrations."""
 
-from quorumbook.cluster.settlement.signers.signatures import address, sign
+from quorumbook.cluster.services.settlement.signers.signatures import address, sign
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.domain import rights
 from quorumbook.node.protocol.encoding import encode_approve, encode_register

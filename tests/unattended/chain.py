@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.chain.deployment import deploy_usdc
+from quorumbook.cluster.runtime.chain.deployment import deploy_usdc
 from quorumbook.contracts import anvil, deploy
 from tests.support.waiting import wait_until
 from tests.unattended.services import CHAIN_PORT

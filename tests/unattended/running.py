@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.public_file.exchange_file import DEFAULT_LIMITS
+from quorumbook.cluster.operations.public_file.exchange_file import DEFAULT_LIMITS
 from tests.unattended.events import EVENTS
 from tests.unattended.greedy import GreedyClient
 from tests.unattended.leak import LEAKING_PROGRAM

@@ -16,8 +16,8 @@ import uvloop
 from aiohttp import web
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.output.times import at_text
 from tests.support import sports
 from tests.support.namespaces.hosts import S3
 

@@ -15,8 +15,12 @@ from typing import Final
 import pytest
 from msgspec import structs
 
-from quorumbook.cluster.machines.roles import read_roles
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
+from quorumbook.cluster.operations.machines.roles import read_roles
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    ExchangeFile,
+    exchange_text,
+    parse_exchange,
+)
 from tests.support import sports
 from tests.support.history.postgresql_server import find_programs
 from tests.support.monitoring.alert_stack import receiving_alerts

@@ -31,7 +31,7 @@ from quorumbook.client.errors import (
 )
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.runtime.local.deployment import read_key
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.encoding import encode_query
 

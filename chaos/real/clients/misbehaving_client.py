@@ -13,7 +13,7 @@ from typing import Final, Protocol
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.raw_login import CHALLENGE, answer_challenge
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.runtime.local.deployment import read_key
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.encoding import encode_heartbeat, encode_query, encode_subscribe
 

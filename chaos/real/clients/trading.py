@@ -17,8 +17,8 @@ from quorumbook.chaos.real.clients.progress import Progress, ProgressFile
 from quorumbook.chaos.real.cluster_nodes import UnsuitableError
 from quorumbook.chaos.real.network.site import CLIENTS_HOST, Site
 from quorumbook.chaos.real.resources import Resources
-from quorumbook.cluster.local.deployment import Deployment, write_key
-from quorumbook.cluster.venue.roles import OTHER_OPERATORS
+from quorumbook.cluster.runtime.local.deployment import Deployment, write_key
+from quorumbook.cluster.runtime.venue.roles import OTHER_OPERATORS
 
 _POLL_SECONDS: Final = 0.05
 _FOUND_SECONDS: Final = 60.0

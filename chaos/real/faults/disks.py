@@ -27,7 +27,7 @@ from quorumbook.chaos.real.node_process import (
 )
 from quorumbook.chaos.real.threads import run_in_threads
 from quorumbook.chaos.real.tracer import tampering
-from quorumbook.cluster.local.deployment import genesis_limits
+from quorumbook.cluster.runtime.local.deployment import genesis_limits
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.groups import NEWEST_RULES
 

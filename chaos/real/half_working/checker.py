@@ -13,7 +13,7 @@ from quorumbook.chaos.real.half_working.parts import Parts
 from quorumbook.chaos.real.half_working.users import ANSWERED, Users
 from quorumbook.chaos.real.timeline import Timeline
 from quorumbook.client import Client, ClientError
-from quorumbook.cluster.releases.services import why_unready
+from quorumbook.cluster.operations.releases.services import why_unready
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 NAMED: Final = "a health check or an alert names the part"

@@ -11,8 +11,8 @@ from quorumbook.chaos.real.cluster_nodes import UnsuitableError
 from quorumbook.chaos.real.half_working.parts import Parts
 from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.tracer import late_syncs, tampering
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
 
 ROLLING_RESTART: Final = "rolling-restart"
 _PARTS: Final = {

@@ -12,9 +12,9 @@ from quorumbook.chaos.real.context import PromiseBrokenError
 from quorumbook.chaos.real.half_working.faults import starved
 from quorumbook.chaos.real.half_working.parts import Parts
 from quorumbook.client import Client, ClientError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.rehearsal.processes import QUORUMBOOK
-from quorumbook.cluster.releases.services import why_unready
+from quorumbook.cluster.demo.rehearsal.processes import QUORUMBOOK
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.node.domain.terms import Intent, TimeInForce
 
 BRIEF_PAUSE: Final = "a rolling restart pauses trading for no longer than a failover"

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Final, Protocol, TypeVar
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, PORTS_PER_NODE
 from quorumbook.config import Member
 
 _T = TypeVar("_T")

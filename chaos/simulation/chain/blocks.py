@@ -7,7 +7,7 @@ from random import Random
 
 from quorumbook.chaos.simulation.chain.root_vault import new_vault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Depth,
     Progress,
     RefusedError,

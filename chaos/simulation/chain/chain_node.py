@@ -10,9 +10,9 @@ from quorumbook.chaos.simulation.chain.blocks import Change, SimulatedChain, Tra
 from quorumbook.chaos.simulation.chain.inbox import SimulatedInbox
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import BatchTransaction
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     Batch,
     ChainError,
@@ -24,7 +24,7 @@ from quorumbook.cluster.chain.vault_chain import (
     SettledPart,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.state_tree.merkle import root_from
+from quorumbook.cluster.services.settlement.state_tree.merkle import root_from
 from quorumbook.node.wallet.keccak import keccak
 
 _GAS_PRICE = 10**7

@@ -4,8 +4,8 @@ from collections.abc import Awaitable, Callable
 from typing import Final
 
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
-from quorumbook.cluster.chain.vault_chain import Depth, Entry
-from quorumbook.cluster.chain.watched_chain import InboxHash
+from quorumbook.cluster.runtime.chain.vault_chain import Depth, Entry
+from quorumbook.cluster.runtime.chain.watched_chain import InboxHash
 
 _BLOCKS_A_SECOND: Final = 1_000
 """Empty blocks included. A simulated second stands for minutes."""

@@ -6,7 +6,7 @@ from typing import Final
 from unittest.mock import patch
 
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     EXIT_REQUESTED,
     ROOT_VERSION,
     Batch,
@@ -14,10 +14,10 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.signers.signatures import check_quorum
-from quorumbook.cluster.settlement.state_tree import chunks, root_payload
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload
+from quorumbook.cluster.services.settlement.signers.signatures import check_quorum
+from quorumbook.cluster.services.settlement.state_tree import chunks, root_payload
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload
 from quorumbook.node.wallet.keccak import keccak
 
 _SMALL_CHUNK: Final = 16

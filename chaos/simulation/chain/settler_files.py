@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles, SavedBatch
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles, SavedBatch
 
 
 class SimulatedBatchFiles(BatchFiles):

@@ -1,8 +1,8 @@
 """The vault as a contract on a simulated chain: the settlers' own model, fed by owners."""
 
-from quorumbook.cluster.chain.payload import read
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import read
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
@@ -12,15 +12,15 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.signers.signatures import check_quorum
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.signers.signatures import check_quorum
 
 
 class SimulatedVault:
     """What transactions do to the vault. Each either succeeds or raises RefusedError.
 
-    `cluster.settlement.ledger.ledger.ledger` is tested beside the real contract, so this is too.
+    The settlers' `Ledger` is tested beside the real contract, so this is too.
     """
 
     def __init__(self, terms: VaultSettings) -> None:

@@ -1,12 +1,12 @@
 """Invariants of the data that version 3 of the vault has published."""
 
 from quorumbook.chaos.simulation.chain.root_vault import SimulatedRootVault
-from quorumbook.cluster.chain.vault_chain import Batch
-from quorumbook.cluster.settlement.state_tree import root_payload
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.root_ledger import RootLedger, SealedBatch
-from quorumbook.cluster.settlement.state_tree.solvency import check_solvency
-from quorumbook.cluster.settlement.state_tree.tree import rebuild
+from quorumbook.cluster.runtime.chain.vault_chain import Batch
+from quorumbook.cluster.services.settlement.state_tree import root_payload
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import RootLedger, SealedBatch
+from quorumbook.cluster.services.settlement.state_tree.solvency import check_solvency
+from quorumbook.cluster.services.settlement.state_tree.tree import rebuild
 
 
 def rebuilt_ledger(vault: SimulatedRootVault) -> RootLedger:

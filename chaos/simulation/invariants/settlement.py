@@ -11,14 +11,14 @@ from quorumbook.client.record_types.vault_records import (
     parse_position_changes,
     parse_vault_accounts,
 )
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
-from quorumbook.cluster.settlement.reconciling import compare_venue
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.old_vaults.liabilities import Liabilities
+from quorumbook.cluster.services.settlement.reconciling import compare_venue
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.solvency import SolvencyError
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.protocol import messages

@@ -7,7 +7,7 @@ from quorumbook.chaos.checkers.log_event import events_of
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.setting import replica_key
 from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
-from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_chain import Header
 from quorumbook.node.audit.replay import GROUP_KIND, Replay
 from quorumbook.node.confirmation.statement import read_statement
 from quorumbook.node.consensus.journal.journal import JournalEntry

@@ -27,7 +27,7 @@ from quorumbook.chaos.workloads.registry import BROKER, HOUSE, PROTECTED_OPERATO
 from quorumbook.chaos.workloads.vaults import CHAIN, VAULT, address_of, wallet_of
 from quorumbook.chaos.workloads.workload import Workload
 from quorumbook.client.wallet import KeyRegistry
-from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_chain import Header
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.wallet.registration import Registration, SigningDomain

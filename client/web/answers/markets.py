@@ -1,5 +1,5 @@
 # Generated from the OpenAPI document. Do not edit.
-# Change the web API, and run `python -m quorumbook.cluster.web.python_types`.
+# Change the web API, and run `python -m quorumbook.cluster.services.web.python_types`.
 """What the web API says about markets."""
 
 from dataclasses import dataclass

@@ -6,10 +6,10 @@ import click
 from blake3 import blake3
 
 from quorumbook.client import Client, ClientError, RejectedError
-from quorumbook.cluster.commands.account_show import COLUMNS, account_fields, account_row, show
-from quorumbook.cluster.commands.account_withdrawals import COMMANDS
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.subjects import (
+from quorumbook.cluster.cli.commands.account_show import COLUMNS, account_fields, account_row, show
+from quorumbook.cluster.cli.commands.account_withdrawals import COMMANDS
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.subjects import (
     account_at,
     account_number,
     account_record,
@@ -17,29 +17,33 @@ from quorumbook.cluster.commands.options.subjects import (
     payee_record,
     typed_address,
 )
-from quorumbook.cluster.commands.options.values import USDC, is_key_name, is_number, owner_of
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.pages import Page, page_options
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import Access, key_option, rpc_option
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.local.deployment import ensure_key, open_deployment
-from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.local.status import find_other_processes
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit_lock, owner_address
-from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
-from quorumbook.cluster.settlement.procedures.wallet_registration import (
+from quorumbook.cluster.cli.commands.options.values import USDC, is_key_name, is_number, owner_of
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, key_option, rpc_option
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.local.deployment import ensure_key, open_deployment
+from quorumbook.cluster.runtime.local.own_key import require_operator
+from quorumbook.cluster.runtime.local.status import find_other_processes
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.deposits import credit
+from quorumbook.cluster.runtime.venue.holdings import accounts_of_owner, last_transfer
+from quorumbook.cluster.runtime.venue.roles import protection_of
+from quorumbook.cluster.services.settlement.bound_vault import (
+    bound_vault,
+    deposit_lock,
+    owner_address,
+)
+from quorumbook.cluster.services.settlement.bound_vault import deposit as deposit_by_vault
+from quorumbook.cluster.services.settlement.procedures.wallet_registration import (
     open_by_wallet,
     wallet_address,
 )
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.deposits import credit
-from quorumbook.cluster.venue.holdings import accounts_of_owner, last_transfer
-from quorumbook.cluster.venue.roles import protection_of
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE

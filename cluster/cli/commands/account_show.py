@@ -7,24 +7,24 @@ import click
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.records import AccountRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.subjects import account_at, typed_address
-from quorumbook.cluster.commands.options.values import owner_of
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import rpc_option
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import shares, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue import clients
-from quorumbook.cluster.venue.holdings import Holdings, accounts_of_owner, last_transfer
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.subjects import account_at, typed_address
+from quorumbook.cluster.cli.commands.options.values import owner_of
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import rpc_option
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import shares, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.runtime.venue.holdings import Holdings, accounts_of_owner, last_transfer
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.config.chain_providers import are_providers
 from quorumbook.node.domain.terms import AccountMode
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.web.support import Funds, Transfer
+    from quorumbook.cluster.services.web.support import Funds, Transfer
 
 COLUMNS: Final = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 _Text = list[str | Table]
@@ -68,9 +68,9 @@ def show(account: str, *, rpc: str | None, data: Path) -> Result:
 
 
 def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> "Funds":
-    from quorumbook.cluster.web.settings import ChainSettings
-    from quorumbook.cluster.web.support import find_funds
-    from quorumbook.cluster.web.venue.chain import Chain
+    from quorumbook.cluster.services.web.settings import ChainSettings
+    from quorumbook.cluster.services.web.support import find_funds
+    from quorumbook.cluster.services.web.venue.chain import Chain
 
     bound = bound_vault(data)
     url = rpc or (bound.url if bound else "")

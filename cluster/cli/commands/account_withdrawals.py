@@ -7,14 +7,14 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.owner_records import WithdrawalTermsRecord
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import USDC, Owner, WholeNumber, owner_of
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.values import USDC, Owner, WholeNumber, owner_of
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 from quorumbook.node.domain.withdrawal_terms import (
     FIRST_RULES,

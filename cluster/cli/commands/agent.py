@@ -11,19 +11,19 @@ from quorumbook.client import ClientError
 from quorumbook.client.agent import start
 from quorumbook.client.agent.entries import instructions, mcp_servers
 from quorumbook.client.approvals import ApprovalTerms
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.subjects import account_number
-from quorumbook.cluster.commands.options.values import USDC, owner_of
-from quorumbook.cluster.commands.reporting.currency import currency, money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.subjects import account_number
+from quorumbook.cluster.cli.commands.options.values import USDC, owner_of
+from quorumbook.cluster.cli.commands.reporting.currency import currency, money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain.units import MAX_SUPPLY
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.agents import Agent, AgentReport, Owner
+    from quorumbook.cluster.operations.agents import Agent, AgentReport, Owner
 
 TURNOVER: Final = 5
 """The default budget, as a multiple of the agent's cash."""
@@ -69,7 +69,7 @@ def serve(
         if as_json and http:  # Without --http, standard output is the protocol's.
             import structlog
 
-            from quorumbook.cluster.service.logs import log_to_output
+            from quorumbook.cluster.runtime.service.logs import log_to_output
 
             log_to_output(as_json=True, takes_root=True)
             log = structlog.get_logger()
@@ -123,8 +123,8 @@ def create(
 
     Example: quorumbook agent create alice scout --spend 50 --hours 24
     """
-    from quorumbook.cluster.agents import create_agent, web_address
-    from quorumbook.cluster.deploy.web import broker_public_key
+    from quorumbook.cluster.operations.agents import create_agent, web_address
+    from quorumbook.cluster.operations.deploy.web import broker_public_key
 
     if not 0 < len(name) <= _NAME_MAX or not name.isprintable() or name.strip().isdecimal():
         raise click.BadParameter(
@@ -170,8 +170,8 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
 
     Example: quorumbook agent report alice
     """
-    from quorumbook.cluster.agents import report_on
-    from quorumbook.cluster.web.views.amounts import shares_text
+    from quorumbook.cluster.operations.agents import report_on
+    from quorumbook.cluster.services.web.views.amounts import shares_text
 
     with failures_explained(ClientError, ValueError):
         owner = _owner(data, account)
@@ -207,7 +207,7 @@ def stop(account: str, name: str, *, data: Path) -> Result:
 
     Example: quorumbook agent stop alice scout
     """
-    from quorumbook.cluster.agents import stop_agent
+    from quorumbook.cluster.operations.agents import stop_agent
 
     with failures_explained(ClientError, ValueError):
         owner = _owner(data, account)
@@ -217,13 +217,13 @@ def stop(account: str, name: str, *, data: Path) -> Result:
 
 
 def _owner(data: Path, account: str) -> "Owner":
-    from quorumbook.cluster.agents import Owner
+    from quorumbook.cluster.operations.agents import Owner
 
     return Owner(account_number(data, account), owner_of(account).key)
 
 
 def _named(data: Path, owner: "Owner", name: str | None) -> "list[Agent]":
-    from quorumbook.cluster.agents import agents_of
+    from quorumbook.cluster.operations.agents import agents_of
 
     agents = agents_of(data, owner)
     found = [one for one in agents if name in {None, one.name, str(one.approval.slot)}]

@@ -6,15 +6,15 @@ from typing import Final
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.launch_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.launch_options import (
     mistakes_listed,
     older_settings_option,
     operator_here,
 )
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.output.console import print_lines
 
 _WAIT_SECONDS: Final = 360
 """Enough for two runs of a machine's timer, and a web process's turn."""
@@ -54,8 +54,8 @@ def command(
 
     Example: quorumbook apply exchange.toml
     """
-    from quorumbook.cluster.launch.applying import apply, machines_behind
-    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.operations.launch.applying import apply, machines_behind
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     if cancel and file:
         raise click.UsageError("--cancel keeps the settings in use, so it takes no FILE")

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.launch_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.launch_options import (
     ask_invitation,
     fingerprint_option,
     follow,
@@ -14,7 +14,7 @@ from quorumbook.cluster.commands.options.launch_options import (
     operators_result,
     safe_option,
 )
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 
 
 @click.command("approve", short_help="check and sign another operator's launch or change")
@@ -43,7 +43,7 @@ def command(
 
     Example: quorumbook approve
     """
-    from quorumbook.cluster.launch.approving import approve
+    from quorumbook.cluster.operations.launch.approving import approve
 
     invitation = invitation or ask_invitation()
     operator = operator_here(data, safe, fingerprint, allows_older=allow_older_settings)

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any, Final
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.key_options import public_key_option
-from quorumbook.cluster.commands.options.local_nodes import folder_here, folders_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.key_options import public_key_option
+from quorumbook.cluster.cli.commands.options.local_nodes import folder_here, folders_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.trail import AuditLogReport, Head

@@ -6,21 +6,26 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.autostart import FOLDER, resume_autostart, save_variables, unit_of
-from quorumbook.cluster.deploy.autostart_units import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.deploy.autostart import (
+    FOLDER,
+    resume_autostart,
+    save_variables,
+    unit_of,
+)
+from quorumbook.cluster.operations.deploy.autostart_units import (
     CHECK_SECONDS,
     install_units,
     remove_units,
     require_systemd,
 )
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.process_table import environment_of
-from quorumbook.cluster.local.programs import running_program
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.process_table import environment_of
+from quorumbook.cluster.runtime.local.programs import running_program
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 @click.command("autostart", short_help="start the exchange again after a crash or a reboot")

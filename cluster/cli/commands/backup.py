@@ -4,9 +4,9 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands import backup_dump, backup_key, backup_restore, backup_store
-from quorumbook.cluster.commands.backup_restore import backup_result, restore
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands import backup_dump, backup_key, backup_restore, backup_store
+from quorumbook.cluster.cli.commands.backup_restore import backup_result, restore
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     backup_failures_explained,
     database_options,
@@ -15,11 +15,11 @@ from quorumbook.cluster.commands.options.backup_options import (
     key_to_sign,
     warn,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.progress import Progress
 
 __all__ = ["command", "create", "restore", "verify"]
 
@@ -51,12 +51,12 @@ def create(
 
     Example: quorumbook backup create 3 /backups/today
     """
-    from quorumbook.cluster.backups.contents import TABLES_FILE, Contents
-    from quorumbook.cluster.backups.files import is_address
-    from quorumbook.cluster.backups.mounts import require_mounted
-    from quorumbook.cluster.backups.node_watch import await_commit_record
-    from quorumbook.cluster.backups.priority import with_low_priority
-    from quorumbook.cluster.backups.store import sign_backup
+    from quorumbook.cluster.services.backups.contents import TABLES_FILE, Contents
+    from quorumbook.cluster.services.backups.files import is_address
+    from quorumbook.cluster.services.backups.mounts import require_mounted
+    from quorumbook.cluster.services.backups.node_watch import await_commit_record
+    from quorumbook.cluster.services.backups.priority import with_low_priority
+    from quorumbook.cluster.services.backups.store import sign_backup
     from quorumbook.node.audit.archive import back_up, back_up_live, is_running
 
     if is_address(destination):
@@ -96,8 +96,8 @@ def verify(backup: str, *, key: Path | None, unverified: bool, data: Path) -> Re
 
     Example: quorumbook backup verify /backups/today
     """
-    from quorumbook.cluster.backups.files import is_address
-    from quorumbook.cluster.backups.trial import verify_store
+    from quorumbook.cluster.services.backups.files import is_address
+    from quorumbook.cluster.services.backups.trial import verify_store
     from quorumbook.node.audit.archive import verify_backup
 
     if not is_address(backup) and not Path(backup).is_dir():

@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     backup_failures_explained,
     database_address,
     store_argument,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.backup_key import BackupKey
-    from quorumbook.cluster.launch.upkeep.dumps import Dumps
+    from quorumbook.cluster.operations.launch.upkeep.dumps import Dumps
+    from quorumbook.cluster.services.backups.backup_key import BackupKey
 
 
 @click.command("dump", short_help="dump a history in PostgreSQL, if the last dump is a week old")
@@ -50,7 +50,7 @@ def command(store: str, *, data: Path) -> Result:
 
 def dump_if_due(store: str, key: "BackupKey | None", address: str) -> str:
     """Return the address of a new dump, or "". Raises DeploymentError, DatabaseError, OSError."""
-    from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS, dump_of
+    from quorumbook.cluster.operations.launch.upkeep.dumps import PERIOD_SECONDS, dump_of
 
     if (dumps := dumps_in(store, key)) is None:
         raise DeploymentError("a dump needs the backup key: see `quorumbook backup key --help`")
@@ -64,7 +64,7 @@ def dumps_in(store: str, key: "BackupKey | None") -> "Dumps | None":
     """Return the dumps of a store; None without a key that can decrypt."""
     from blake3 import blake3
 
-    from quorumbook.cluster.launch.upkeep.dumps import Dumps
+    from quorumbook.cluster.operations.launch.upkeep.dumps import Dumps
 
     if key is None or not key.cipher:
         return None

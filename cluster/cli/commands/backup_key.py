@@ -5,7 +5,13 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.backups.backup_key import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.backup_key import (
     CHANGED_MARK,
     FILE,
     VARIABLE,
@@ -13,12 +19,6 @@ from quorumbook.cluster.backups.backup_key import (
     key_in,
     write_key,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.config.sealed_files import is_sealed
 
 

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import click
 import msgspec
 
-from quorumbook.cluster.commands.backup_dump import dumps_in
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands.backup_dump import dumps_in
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     PastTime,
     backup_failures_explained,
@@ -20,24 +20,24 @@ from quorumbook.cluster.commands.options.backup_options import (
     warn,
     web_config_option,
 )
-from quorumbook.cluster.commands.options.launch_options import person_here
-from quorumbook.cluster.commands.options.replica_options import (
+from quorumbook.cluster.cli.commands.options.launch_options import person_here
+from quorumbook.cluster.cli.commands.options.replica_options import (
     keep_replica_keys,
     replica_keys,
     replicas_option,
     restore_of,
     verdict,
 )
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan, holds_cluster
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.ownership import keep_owner
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, Plan, holds_cluster
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.ownership import keep_owner
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.restore_point import RestorePoint
+    from quorumbook.cluster.services.backups.restore_point import RestorePoint
     from quorumbook.node.audit.archive import BackupManifest
 
 _NEVER_IN_BACKUPS: Final = {
@@ -116,7 +116,7 @@ def restore(  # noqa: PLR0913 - one argument for each option
 
     Example: quorumbook backup restore s3://backups/exchange new --to-time "2027-01-31 14:00 UTC"
     """
-    from quorumbook.cluster.backups.files import is_address
+    from quorumbook.cluster.services.backups.files import is_address
 
     points = [latest, to_index is not None, to_time is not None, confirmed].count(True)
     if points > 1:
@@ -143,7 +143,7 @@ def restore(  # noqa: PLR0913 - one argument for each option
 
 
 def _restore_node(address: str, target: Path, scratch: Path | None, choice: KeyChoice) -> Result:
-    from quorumbook.cluster.backups.files import is_address
+    from quorumbook.cluster.services.backups.files import is_address
     from quorumbook.node.audit.archive import restore_backup
 
     store, is_verified = choice.open(address, restores=True)
@@ -192,8 +192,8 @@ def _restore_cluster(
     scratch: Path | None,
     choice: KeyChoice,
 ) -> Result:
-    from quorumbook.cluster.backups import restoring
-    from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
+    from quorumbook.cluster.services.backups import restoring
+    from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
 
     index, time_ns, secrets, base_port, replicas, to_confirmed, last_restore = options
     plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
@@ -293,9 +293,9 @@ def restore_database(
     Example: quorumbook backup restore-database s3://backups/exchange --data new
     """
     from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
-    from quorumbook.cluster.backups import database_restore
-    from quorumbook.cluster.backups.restore_point import FILE, read_point
-    from quorumbook.cluster.restored_history import align_history
+    from quorumbook.cluster.operations.restored_history import align_history
+    from quorumbook.cluster.services.backups import database_restore
+    from quorumbook.cluster.services.backups.restore_point import FILE, read_point
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         point = read_point(data)
@@ -336,7 +336,7 @@ def restore_database(
 
 def _load_dump(store: str, choice: KeyChoice, address: str, scratch: Path) -> None:
     """Give a database that has no history the store's newest dump, if there is one."""
-    from quorumbook.cluster.launch.upkeep.dumps import Folders
+    from quorumbook.cluster.operations.launch.upkeep.dumps import Folders
 
     if dumps := dumps_in(store, choice.key()):
         folders = Folders(scratch / "dump", Path("/var/lib/postgresql"))

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.backup_dump import dump_if_due
-from quorumbook.cluster.commands.history.recorder import metrics_option
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands.backup_dump import dump_if_due
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     Period,
     backup_failures_explained,
@@ -25,20 +25,20 @@ from quorumbook.cluster.commands.options.backup_options import (
     store_argument,
     warn,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.replica_options import replica_keys, restore_of
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.ownership import keep_owner, keep_owner_of_store
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.service import backup_progress
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.replica_options import replica_keys, restore_of
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.ownership import keep_owner, keep_owner_of_store
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.service import backup_progress
 from quorumbook.node.telemetry.gradual_deletion import await_deletions
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.schedule import Schedule
+    from quorumbook.cluster.services.backups.schedule import Schedule
 
 _period: Final = partial(click.option, type=Period(), show_default=True)
 
@@ -79,10 +79,10 @@ def run(  # noqa: PLR0913 - one argument for each option
 
     Example: quorumbook backup run 3 s3://backups/exchange --metrics 127.0.0.1:9105
     """
-    from quorumbook.cluster.backups.node_watch import await_commit_record, require_current
-    from quorumbook.cluster.backups.priority import with_low_priority
-    from quorumbook.cluster.backups.schedule import Periods, Schedule, work_folder
-    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.backups.node_watch import await_commit_record, require_current
+    from quorumbook.cluster.services.backups.priority import with_low_priority
+    from quorumbook.cluster.services.backups.schedule import Periods, Schedule, work_folder
 
     log_to_output(as_json=as_json)
     with backup_failures_explained():
@@ -123,8 +123,8 @@ def node_folder(deployment: Deployment, number: int) -> Path:
 
 
 async def _serve(schedule: "Schedule", metrics: Address | None) -> None:
-    from quorumbook.cluster.backups.metrics import BackupMetrics
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.runtime.service.running import until_stopped
+    from quorumbook.cluster.services.backups.metrics import BackupMetrics
 
     async def work() -> None:
         with schedule.running():
@@ -142,7 +142,7 @@ def list_backups(store: str, *, key: Path | None, unverified: bool, data: Path) 
 
     Example: quorumbook backup list s3://backups/exchange
     """
-    from quorumbook.cluster.backups.store import ranges_of
+    from quorumbook.cluster.services.backups.store import ranges_of
 
     with backup_failures_explained():
         opened, _ = KeyChoice(key, unverified, data).open(store)
@@ -204,7 +204,7 @@ def try_backup(
 
     Example: quorumbook backup try s3://backups/exchange
     """
-    from quorumbook.cluster.backups.trial import try_newest
+    from quorumbook.cluster.services.backups.trial import try_newest
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
         opened, is_verified = KeyChoice(key, unverified, data).open(store)

@@ -6,14 +6,14 @@ from typing import Any
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table
-from quorumbook.cluster.load.benchmark import machine, measure_cluster
-from quorumbook.cluster.load.flow import FlowError, read_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_setup import FlowSetupError
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table
+from quorumbook.cluster.demo.load.benchmark import machine, measure_cluster
+from quorumbook.cluster.demo.load.flow import FlowError, read_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_setup import FlowSetupError
+from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.node._pure import build_form
 
 COLUMNS = ("what", "median a second", "p50 ms", "p99 ms", "most ms", "core", "commands", "all runs")

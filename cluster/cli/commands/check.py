@@ -4,8 +4,8 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.launch_options import mistakes_listed
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.options.launch_options import mistakes_listed
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.config.text_files import read_text
 
 
@@ -20,9 +20,9 @@ def command(file: Path) -> Result:
 
     Example: quorumbook check exchange.toml
     """
-    from quorumbook.cluster.launch.checking import check_new_file
-    from quorumbook.cluster.public_file.exchange_file import read_exchange
-    from quorumbook.cluster.public_file.file_checks import permanent_terms
+    from quorumbook.cluster.operations.launch.checking import check_new_file
+    from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+    from quorumbook.cluster.operations.public_file.file_checks import permanent_terms
 
     with mistakes_listed():
         warnings = check_new_file(file, read_text(file))

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 import click
 
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 
 _SHOWS_ALL: Final = "quorumbook.shows_all_commands"
 

@@ -6,16 +6,16 @@ import click
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import USDC
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.venue.newer_commands import require_command
-from quorumbook.cluster.venue.trading_rules import rules_in_force, switch_rules
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.values import USDC
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.local.deployment import genesis_limits, open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.venue.newer_commands import require_command
+from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
 from quorumbook.config import load_node, load_profile, profile_names
 from quorumbook.node.domain.commands import LATE_LIMIT_SET
 from quorumbook.node.domain.groups import NEWEST_RULES

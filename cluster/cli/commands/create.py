@@ -5,34 +5,38 @@ from typing import Any, Final
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.kind_option import kind_option
-from quorumbook.cluster.commands.options.placement_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.kind_option import kind_option
+from quorumbook.cluster.cli.commands.options.placement_options import (
     COMPOSE_NODES,
     PlacementOptions,
     placement_options,
 )
-from quorumbook.cluster.commands.options.play_options import play_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind, Traits, require_development_chain
-from quorumbook.cluster.deploy.programs import MAKER, PAYER
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.cli.commands.options.play_options import play_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind, Traits, require_development_chain
+from quorumbook.cluster.operations.deploy.programs import MAKER, PAYER
+from quorumbook.cluster.operations.machines.folders import Folders, create_exchange
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys, read_kept_keys
+from quorumbook.cluster.operations.machines.placement import (
+    MarketsPlacement,
+    Placement,
+    checked_host,
+)
+from quorumbook.cluster.operations.machines.signing_record import needs_signatures, record_signing
+from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
     Plan,
     create_deployment,
     holds_cluster,
 )
-from quorumbook.cluster.machines.folders import Folders, create_exchange
-from quorumbook.cluster.machines.kept_keys import KeptKeys, read_kept_keys
-from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, checked_host
-from quorumbook.cluster.machines.signing_record import needs_signatures, record_signing
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.output.console import print_lines, usdc
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.console import print_lines, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.config import profile_names
 from quorumbook.contracts.addresses import AddressError
 

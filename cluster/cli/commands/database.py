@@ -7,19 +7,19 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.machine import this_machine
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.machine import this_machine
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.databases.replication import Pair
-    from quorumbook.cluster.launch.machine import Machine
-    from quorumbook.cluster.launch.upkeep.reporter import DatabaseStatus
-    from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+    from quorumbook.cluster.operations.launch.databases.replication import Pair
+    from quorumbook.cluster.operations.launch.machine import Machine
+    from quorumbook.cluster.operations.launch.upkeep.reporter import DatabaseStatus
+    from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 
 _ROLES: Final = {
     "primary": "the primary",
@@ -41,14 +41,14 @@ def command() -> None:
 
 
 def _here() -> "tuple[Machine, ExchangeFile]":
-    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     machine = this_machine()
     return machine, read_exchange(machine.settings / FILE)
 
 
 def _pair_here() -> "tuple[Machine, ExchangeFile, Pair]":
-    from quorumbook.cluster.launch.databases.replication import pair_of
+    from quorumbook.cluster.operations.launch.databases.replication import pair_of
 
     machine, file = _here()
     return machine, file, pair_of(machine, file.hosts)
@@ -70,7 +70,7 @@ def status() -> Result:
     """
     from msgspec import to_builtins
 
-    from quorumbook.cluster.launch.upkeep.delivery import database_statuses
+    from quorumbook.cluster.operations.launch.upkeep.delivery import database_statuses
 
     with failures_explained():
         _, file = _here()
@@ -105,8 +105,8 @@ def promote(*, switched_off: bool) -> Result:
 
     Example: quorumbook database promote
     """
-    from quorumbook.cluster.launch.upkeep import promoting
-    from quorumbook.cluster.launch.upkeep.configuring import make_dump_due
+    from quorumbook.cluster.operations.launch.upkeep import promoting
+    from quorumbook.cluster.operations.launch.upkeep.configuring import make_dump_due
 
     def confirm(facts: str) -> None:
         print_lines(facts, err=True)
@@ -140,7 +140,7 @@ def follow(*, yes: bool) -> Result:
 
     Example: quorumbook database follow
     """
-    from quorumbook.cluster.launch.databases import replication
+    from quorumbook.cluster.operations.launch.databases import replication
 
     with failures_explained():
         _, _, pair = _pair_here()
@@ -177,10 +177,10 @@ def watch(*, as_json: bool) -> None:
 
     Example: quorumbook database watch
     """
-    from quorumbook.cluster.launch.upkeep.reporter import Reporter
-    from quorumbook.cluster.launch.upkeep.watching import Watch
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.operations.launch.upkeep.reporter import Reporter
+    from quorumbook.cluster.operations.launch.upkeep.watching import Watch
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
 
     log_to_output(as_json=as_json)
     with failures_explained():

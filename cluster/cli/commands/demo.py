@@ -13,18 +13,14 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.options.kind_option import kind_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.deploy.kinds import Kind, traits_of
-from quorumbook.cluster.deploy.settlement import begin, complete
-from quorumbook.cluster.load.demo_server import DemoServer, demo_server
-from quorumbook.cluster.load.demo_text import report_lines
-from quorumbook.cluster.load.demonstration import ROWS, free_base_port, run_demo
-from quorumbook.cluster.load.example_exchange import (
+from quorumbook.cluster.cli.commands.options.kind_option import kind_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result
+from quorumbook.cluster.demo.load.demo_server import DemoServer, demo_server
+from quorumbook.cluster.demo.load.demo_text import report_lines
+from quorumbook.cluster.demo.load.demonstration import ROWS, free_base_port, run_demo
+from quorumbook.cluster.demo.load.example_exchange import (
     SETTLEMENT,
     can_serve_page,
     example_exchange,
@@ -34,10 +30,14 @@ from quorumbook.cluster.load.example_exchange import (
     void_event,
     watched_page,
 )
-from quorumbook.cluster.load.flow import Flow, FlowError, read_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_setup import FlowSetupError
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.demo.load.flow import Flow, FlowError, read_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_setup import FlowSetupError
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.history import start_history
+from quorumbook.cluster.operations.deploy.kinds import Kind, traits_of
+from quorumbook.cluster.operations.deploy.settlement import begin, complete
+from quorumbook.cluster.runtime.local.deployment import (
     Deployment,
     Plan,
     create_deployment,
@@ -45,19 +45,19 @@ from quorumbook.cluster.local.deployment import (
     open_deployment,
     remove_deployment,
 )
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.processes import (
     Watch,
     await_leader,
     end_on_sigterm,
     start_nodes,
     stop_all,
 )
-from quorumbook.cluster.local.side_processes import sharing_imports, stop_side_processes
-from quorumbook.cluster.output.console import FAILED, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.roles import protect_cluster
-from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.runtime.local.side_processes import sharing_imports, stop_side_processes
+from quorumbook.cluster.runtime.output.console import FAILED, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.node._pure import build_form
 
 _LOOK_EVERY_SECONDS = 0.25

@@ -5,11 +5,11 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import price, shares
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import price, shares
 
 
 @click.command("depth", short_help="show a market's book by price")

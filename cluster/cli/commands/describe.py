@@ -5,14 +5,18 @@ from pathlib import Path
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import block_option, rpc_option
-from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE, exchange_text, read_exchange
-from quorumbook.cluster.releases.installed import own_release
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import block_option, rpc_option
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    FILE,
+    exchange_text,
+    read_exchange,
+)
+from quorumbook.cluster.operations.releases.installed import own_release
+from quorumbook.cluster.runtime.local.secret_files import create
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.chain_providers import are_providers
 
 _NO_RELEASE = "0" * 64
@@ -40,8 +44,8 @@ def command(
 
     Example: quorumbook describe exchange.toml
     """
-    from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.public_file.describing import as_it_runs, from_folders
+    from quorumbook.cluster.operations.public_file.describing import as_it_runs, from_folders
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
     from quorumbook.contracts.deploy import FAILURES
 
     with failures_explained(ChainError, *FAILURES):

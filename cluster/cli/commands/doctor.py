@@ -7,31 +7,31 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.doctor_chain import check_chain
-from quorumbook.cluster.commands.doctor_proxy import check_proxy
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.joined_server import findings_here, is_joined_server
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.deploy.kinds import traits_of
-from quorumbook.cluster.deploy.starter import program_states
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.cli.commands.doctor_chain import check_chain
+from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.joined_server import findings_here, is_joined_server
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.operations.deploy.kinds import traits_of
+from quorumbook.cluster.operations.deploy.starter import program_states
+from quorumbook.cluster.operations.monitoring import file_checks, machine_checks
+from quorumbook.cluster.operations.monitoring.key_placement import check_key_placement
+from quorumbook.cluster.operations.monitoring.protection_checks import check_protection
+from quorumbook.cluster.operations.monitoring.trading_checks import restrictions_of
+from quorumbook.cluster.runtime.local.deployment import (
     Deployment,
     holds_cluster,
     open_deployment,
 )
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.monitoring import file_checks, machine_checks
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.monitoring.key_placement import check_key_placement
-from quorumbook.cluster.monitoring.protection_checks import check_protection
-from quorumbook.cluster.monitoring.trading_checks import restrictions_of
-from quorumbook.cluster.output.console import FAILED, print_json, print_table
-from quorumbook.cluster.output.version import installed_version
-from quorumbook.cluster.service.probe import NO_ANSWER, STOPPED
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.trading_rules import outdated_rules
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
+from quorumbook.cluster.runtime.output.console import FAILED, print_json, print_table
+from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.runtime.service.finding import Finding
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, STOPPED
+from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config import ConfigError, load_profile
 
 
@@ -113,7 +113,9 @@ def _safety_of_money(deployment: Deployment, statuses: list[NodeStatus]) -> Iter
         unsafe="error" if is_public else "warning",
     )
     if is_public:
-        from quorumbook.cluster.commands.doctor_real_money import check_real_money  # It is slow.
+        from quorumbook.cluster.cli.commands.doctor_real_money import (
+            check_real_money,  # It is slow.
+        )
 
         yield from check_real_money(deployment)
 
@@ -121,7 +123,7 @@ def _safety_of_money(deployment: Deployment, statuses: list[NodeStatus]) -> Iter
 def _unfinished_change(root: Path) -> Iterator[Finding]:
     """Yield an error in the folder of an operator who has led a change that is not finished."""
     if (root / "unfinished.json").exists():  # As in the next module, which is slow to import.
-        from quorumbook.cluster.launch.changes.unfinished import read_unfinished
+        from quorumbook.cluster.operations.launch.changes.unfinished import read_unfinished
 
         found = f"is unfinished: {', '.join(read_unfinished(root).names)}"
         yield Finding("change", "error", found, "repeat `quorumbook launch FILE --change`")
@@ -130,8 +132,10 @@ def _unfinished_change(root: Path) -> Iterator[Finding]:
 def _firewall(root: Path) -> Iterator[Finding]:
     """Yield a finding in the folder of an operator of a launched exchange."""
     if (root / "agreement.json").exists() and (root / "operator.key").exists():
-        from quorumbook.cluster.commands.doctor_firewall import check_firewall  # These are slow.
-        from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+        from quorumbook.cluster.cli.commands.doctor_firewall import (
+            check_firewall,  # These are slow.
+        )
+        from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
         yield from check_firewall(read_exchange(root / FILE).hosts.prometheus)
 

@@ -7,13 +7,13 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from quorumbook.cluster.markets.programs import remembered_file
-from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
-from quorumbook.cluster.markets.source import is_test_money
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.finding import Finding
+from quorumbook.cluster.services.markets.programs import remembered_file
+from quorumbook.cluster.services.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
+from quorumbook.cluster.services.markets.source import is_test_money
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.config.chain_providers import AGREE_VARIABLE, provider_urls
 from quorumbook.config.text_files import parse_toml, read_text
@@ -37,8 +37,8 @@ def check_chain(root: Path) -> Iterator[Finding]:
     if not users and not places:
         return
     # web3 is slow to import.
-    from quorumbook.cluster.monitoring import vault_checks
-    from quorumbook.cluster.settlement.procedures import chain_findings
+    from quorumbook.cluster.operations.monitoring import vault_checks
+    from quorumbook.cluster.services.settlement.procedures import chain_findings
 
     own_chain = (bound.url,) if bound and bound.usdc else ()
     for one in users:
@@ -57,7 +57,9 @@ def check_chain(root: Path) -> Iterator[Finding]:
 
 def _check_feed_providers(root: Path, *, is_real: bool) -> Iterator[Finding]:
     for urls in dict.fromkeys(filter(None, map(provider_urls, _feed_providers(root)))):
-        from quorumbook.cluster.settlement.procedures.chain_findings import check_feed_providers
+        from quorumbook.cluster.services.settlement.procedures.chain_findings import (
+            check_feed_providers,
+        )
 
         yield from check_feed_providers(urls, is_real=is_real)
 
@@ -100,8 +102,8 @@ def _users(root: Path) -> Iterator[_User]:
 
 
 def _senders(users: list[_User]) -> Iterator[tuple[str, str]]:
-    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, private_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, private_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     for one in users:
         with suppress(SignerError):  # The key may be another user's.

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Final
 
-from quorumbook.cluster.machines.placement import PROMETHEUS_PORT
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.operations.machines.placement import PROMETHEUS_PORT
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config import Endpoint
 
 _CHECK: Final = "firewall"

@@ -5,10 +5,14 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, holds_cluster, open_deployment
-from quorumbook.cluster.machines.server_settings import logs_credentials
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.machines.server_settings import logs_credentials
+from quorumbook.cluster.runtime.local.deployment import (
+    DEFAULT_BASE_PORT,
+    holds_cluster,
+    open_deployment,
+)
+from quorumbook.cluster.runtime.service.finding import Finding
 
 CADDYFILE: Final = Path("/etc/caddy/Caddyfile")
 _ADVICE: Final = (

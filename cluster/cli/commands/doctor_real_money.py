@@ -5,12 +5,16 @@ from typing import Final
 
 from msgspec import structs
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE, ExchangeFile, read_exchange
-from quorumbook.cluster.public_file.file_checks import errors_of
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    FILE,
+    ExchangeFile,
+    read_exchange,
+)
+from quorumbook.cluster.operations.public_file.file_checks import errors_of
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.finding import Finding
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.node.domain.limits import Limit
 
 _CHECK: Final = "real money"

@@ -4,15 +4,15 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.autostart import PAUSED, pause_autostart
-from quorumbook.cluster.local.deployment import open_to_stop
-from quorumbook.cluster.local.placement import machines_of
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.deploy.autostart import PAUSED, pause_autostart
+from quorumbook.cluster.runtime.local.deployment import open_to_stop
+from quorumbook.cluster.runtime.local.placement import machines_of
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.command("down", short_help="stop every node of the cluster")

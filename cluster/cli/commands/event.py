@@ -6,20 +6,24 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.commands.event_results import COMMANDS
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.final_steps import confirm_market, read_stake, yes_option
-from quorumbook.cluster.commands.options.market_names import EVENT
-from quorumbook.cluster.commands.options.titles import first_texts, keep_texts, read_titles
-from quorumbook.cluster.commands.options.values import NUMBER, TITLE
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.pages import Page, page_options
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.market_table import COLUMNS, as_dict, row
-from quorumbook.cluster.parsing.titles import log_name
-from quorumbook.cluster.venue.results import require_no_window
-from quorumbook.cluster.venue.settled_markets import for_event
+from quorumbook.cluster.cli.commands.event_results import COMMANDS
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.final_steps import (
+    confirm_market,
+    read_stake,
+    yes_option,
+)
+from quorumbook.cluster.cli.commands.options.market_names import EVENT
+from quorumbook.cluster.cli.commands.options.titles import first_texts, keep_texts, read_titles
+from quorumbook.cluster.cli.commands.options.values import NUMBER, TITLE
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.market_table import COLUMNS, as_dict, row
+from quorumbook.cluster.runtime.parsing.titles import log_name
+from quorumbook.cluster.runtime.venue.results import require_no_window
+from quorumbook.cluster.runtime.venue.settled_markets import for_event
 from quorumbook.node.domain.terms import EventKind
 from quorumbook.node.domain.units import PRICE_SCALE
 

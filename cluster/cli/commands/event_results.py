@@ -12,27 +12,33 @@ import click
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.final_steps import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.final_steps import (
     Stake,
     confirm,
     outcome_text,
     read_stake,
     yes_option,
 )
-from quorumbook.cluster.commands.options.market_names import EVENT, is_called
-from quorumbook.cluster.commands.options.titles import catalogue_of
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.joiners import without_joiners
-from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take, void_prices_of
-from quorumbook.cluster.venue.roles import protection_of
-from quorumbook.cluster.venue.votes import with_texts
+from quorumbook.cluster.cli.commands.options.market_names import EVENT, is_called
+from quorumbook.cluster.cli.commands.options.titles import catalogue_of
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
+from quorumbook.cluster.runtime.venue.results import (
+    Step,
+    proposed_price,
+    steps_for,
+    take,
+    void_prices_of,
+)
+from quorumbook.cluster.runtime.venue.roles import protection_of
+from quorumbook.cluster.runtime.venue.votes import with_texts
+from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
@@ -343,7 +349,7 @@ def _trading(stake: Stake) -> list[MarketRecord]:
 
 def _keep_evidence(data: Path, cluster_id: bytes, decision: Decision, text: str) -> None:
     """Keep the text for traders. This comes last: a correction must not wait for a database."""
-    from quorumbook.cluster.catalogue.tables import Subjects, write_evidence
+    from quorumbook.cluster.runtime.catalogue.tables import Subjects, write_evidence
 
     event, markets, _ = decision.stake
     subjects = Subjects(cluster_id, {event.number: event}, {one.number: one for one in markets})

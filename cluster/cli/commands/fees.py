@@ -6,13 +6,13 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import ScheduleRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.subjects import account_number
-from quorumbook.cluster.commands.options.values import FEE_BPS, NUMBER, USDC
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.subjects import account_number
+from quorumbook.cluster.cli.commands.options.values import FEE_BPS, NUMBER, USDC
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.node.domain.terms import FeeShape
 
 COLUMNS = ("schedule", "shape", "taker, bps", "maker, bps", "rebate, bps of taker's", "cap, USDC")

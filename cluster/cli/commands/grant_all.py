@@ -4,18 +4,18 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.own_keys import REPORT
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.play import prepare_play
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.roles import Roles, read_roles, write_roles
-from quorumbook.cluster.output.console import CURRENCY_FILE
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import grant_role, record_replica_keys
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.own_keys import REPORT
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.operations.deploy.play import prepare_play
+from quorumbook.cluster.operations.machines.roles import Roles, read_roles, write_roles
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import grant_role, record_replica_keys
 from quorumbook.node.domain.terms import Role
 
 
@@ -56,7 +56,7 @@ def grant_all(reports: tuple[Path, ...], *, data: Path) -> Result:
 
 def _completed(data: Path, reports: tuple[Path, ...]) -> Roles:
     """Return roles.toml, once it has the keys of all machines."""
-    from quorumbook.cluster.machines.reports import read_report, with_reports
+    from quorumbook.cluster.operations.machines.reports import read_report, with_reports
 
     roles = read_roles(data)
     if not (reports or roles.awaited):

@@ -9,11 +9,11 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import OrderGroupRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.values import NUMBER, SHARES, owner_of
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.values import NUMBER, SHARES, owner_of
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import shares
 from quorumbook.node.domain.terms import OrderGroupState
 
 

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.launch_options import (
+from quorumbook.cluster.cli.commands.options.launch_options import (
     ask_invitation,
     follow,
     person_here,
     safe_option,
 )
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 
 
 @click.command("join", short_help="set up or change this server, by an invitation")
@@ -59,10 +59,10 @@ def command(
 
     Example: quorumbook join
     """
-    from quorumbook.cluster.commands.options.placement_options import read_certificate
-    from quorumbook.cluster.launch.invitations import parse_invitation
-    from quorumbook.cluster.launch.joining import Options, join
-    from quorumbook.cluster.launch.machine import Machine
+    from quorumbook.cluster.cli.commands.options.placement_options import read_certificate
+    from quorumbook.cluster.operations.launch.invitations import parse_invitation
+    from quorumbook.cluster.operations.launch.joining import Options, join
+    from quorumbook.cluster.operations.launch.machine import Machine
 
     invitation = invitation or ask_invitation()
     with failures_explained():

@@ -8,28 +8,28 @@ from pathlib import Path
 import click
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.commands.grant_all import grant_all
-from quorumbook.cluster.commands.node_keys import export, install, make, rotate
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
-from quorumbook.cluster.commands.options.subjects import public_key
-from quorumbook.cluster.commands.options.values import NUMBER, is_key_name
-from quorumbook.cluster.commands.own_keys import grant_database, init_all
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.approve import approve
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.cli.commands.grant_all import grant_all
+from quorumbook.cluster.cli.commands.node_keys import export, install, make, rotate
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.cli.commands.options.subjects import public_key
+from quorumbook.cluster.cli.commands.options.values import NUMBER, is_key_name
+from quorumbook.cluster.cli.commands.own_keys import grant_database, init_all
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.approve import approve
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.local.deployment import (
     holds_cluster,
     open_deployment,
     read_key,
     read_public_key,
     write_key,
 )
-from quorumbook.cluster.local.passphrases import ask_passphrase
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.local.passphrases import ask_passphrase
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.config.locked_files import lock_key
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import Role
@@ -215,8 +215,8 @@ def register(
     Example: quorumbook keys register laptop --wallet alice-wallet.key
     """
     from quorumbook.client import ClientError
-    from quorumbook.cluster.settlement.procedures.wallet_registration import KeyOptions
-    from quorumbook.cluster.settlement.procedures.wallet_registration import (
+    from quorumbook.cluster.services.settlement.procedures.wallet_registration import KeyOptions
+    from quorumbook.cluster.services.settlement.procedures.wallet_registration import (
         register as register_key,
     )
 
@@ -287,7 +287,7 @@ def _in_folder(data: Path) -> list[tuple[str, str, str]]:
 
 
 def _show_certificates(data: Path) -> Result:
-    from quorumbook.cluster.local.certificates import Certificates
+    from quorumbook.cluster.runtime.local.certificates import Certificates
 
     with failures_explained():
         deployment = open_deployment(data)

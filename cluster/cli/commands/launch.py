@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.launch_options import (
+from quorumbook.cluster.cli.commands.options.backup_options import backup_failures_explained
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.launch_options import (
     fingerprint_option,
     follow,
     mistakes_listed,
@@ -17,16 +17,16 @@ from quorumbook.cluster.commands.options.launch_options import (
     operators_result,
     safe_option,
 )
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import VotesMissingError
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.leader.change_proposals import Request
-    from quorumbook.cluster.launch.people import Operator
+    from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+    from quorumbook.cluster.operations.launch.people import Operator
 
 
 @click.command("launch", short_help="launch, change or restore an exchange with real money")
@@ -97,9 +97,9 @@ def command(  # noqa: PLR0913 - one for each option
 
     Example: quorumbook launch exchange.toml
     """
-    from quorumbook.cluster.launch.leader.change_proposals import Request
-    from quorumbook.cluster.launch.leading import lead, plan_of
-    from quorumbook.cluster.machines.placement import checked_host
+    from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+    from quorumbook.cluster.operations.launch.leading import lead, plan_of
+    from quorumbook.cluster.operations.machines.placement import checked_host
 
     if safe and replace is not None:
         raise click.UsageError("--safe restores all machines, and --replace one: choose one")
@@ -134,9 +134,9 @@ def _listed(values: Iterable[str]) -> list[str]:
 
 def _change(file: Path, operator: "Operator", request: "Request", done: list[str]) -> Result:
     """Lead a procedure of a running exchange, and then go on with what changes have left."""
-    from quorumbook.cluster.launch.changes import unfinished
-    from quorumbook.cluster.launch.leader import finishing
-    from quorumbook.cluster.launch.leading import lead_or_go_on
+    from quorumbook.cluster.operations.launch.changes import unfinished
+    from quorumbook.cluster.operations.launch.leader import finishing
+    from quorumbook.cluster.operations.launch.leading import lead_or_go_on
 
     with failures_explained():
         goes_on = request.changes and bool(unfinished.read_unfinished(operator.data).names)

@@ -4,13 +4,13 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.members.changing import MemberChanges
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.members.changing import MemberChanges
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.own_key import require_operator
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.group("leader", short_help="let another node lead")

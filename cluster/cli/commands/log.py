@@ -7,14 +7,14 @@ from tempfile import TemporaryDirectory
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.local_nodes import folder_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.output.console import print_json
-from quorumbook.cluster.output.failure import reason_of
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.local_nodes import folder_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.output.console import print_json
+from quorumbook.cluster.runtime.output.failure import reason_of
+from quorumbook.cluster.runtime.output.progress import Progress
 
 
 @click.group("log", short_help="inspect a node's journal offline")

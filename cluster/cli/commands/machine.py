@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 import click
 
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.options.addresses import metrics_option
-from quorumbook.cluster.commands.options.launch_options import person_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
+from quorumbook.cluster.cli.commands.options.launch_options import person_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.machine import Machine
+    from quorumbook.cluster.operations.launch.machine import Machine
 
 
 @click.group("machine", short_help="keep this server's settings and certificates current")
@@ -28,7 +28,7 @@ def command() -> None:
 
 def this_machine(*, is_set_up: bool = True) -> "Machine":
     """Return this server. Raises ClickException unless it has joined, and the caller is root."""
-    from quorumbook.cluster.launch.machine import HOST, Machine
+    from quorumbook.cluster.operations.launch.machine import HOST, Machine
 
     machine = Machine()
     if os.geteuid() != 0 or not (machine.settings / HOST).exists():
@@ -47,9 +47,9 @@ def setup() -> Result:
 
     Example: quorumbook machine setup
     """
-    from quorumbook.cluster.launch.upkeep.configuring import set_up, upkeep_units
-    from quorumbook.cluster.launch.upkeep.isolation import exposed_units
-    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.operations.launch.upkeep.configuring import set_up, upkeep_units
+    from quorumbook.cluster.operations.launch.upkeep.isolation import exposed_units
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     machine = this_machine(is_set_up=False)
     with failures_explained():
@@ -74,7 +74,7 @@ def sync_now(*, renew_certificates: bool) -> Result:
 
     Example: quorumbook machine sync
     """
-    from quorumbook.cluster.launch.upkeep.syncing import sync
+    from quorumbook.cluster.operations.launch.upkeep.syncing import sync
 
     with failures_explained():
         status = sync(this_machine(), person_here(None), renews=renew_certificates)
@@ -92,8 +92,8 @@ def dump(*, if_due: bool) -> Result:
     Example: quorumbook machine dump
     """
     from quorumbook.client.history.database import DatabaseError
-    from quorumbook.cluster.launch.upkeep.dumps import dump_database, is_due
-    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.operations.launch.upkeep.dumps import dump_database, is_due
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     machine = this_machine()
     with failures_explained(DatabaseError):
@@ -120,7 +120,7 @@ def load(*, again: bool, gives_up: bool) -> Result:
     Example: quorumbook machine load
     """
     from quorumbook.client.history.database import DatabaseError
-    from quorumbook.cluster.launch.upkeep.history_load import give_up, load_history
+    from quorumbook.cluster.operations.launch.upkeep.history_load import give_up, load_history
 
     if again and gives_up:
         raise click.UsageError("give either --again or --give-up")
@@ -148,9 +148,9 @@ def report(*, metrics: Address | None, folder: Path, as_json: bool) -> None:
 
     Example: quorumbook machine report --metrics 127.0.0.1:7417
     """
-    from quorumbook.cluster.launch.upkeep.reporter import Reporter
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.operations.launch.upkeep.reporter import Reporter
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
 
     if metrics is None:
         raise click.UsageError("give --metrics")

@@ -15,21 +15,21 @@ from quorumbook.client.history.location import history_address
 from quorumbook.client.local_cluster import find_cluster, find_vault
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.markets.maker.wallet import wallet_file
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.history_lag import partial_option, require_current
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.maker.wallet import wallet_file
 from quorumbook.node.wallet.registration import NO_VAULT
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.markets.file import MarketsFile
-    from quorumbook.cluster.markets.maker.house.report import HouseReport
+    from quorumbook.cluster.services.markets.file import MarketsFile
+    from quorumbook.cluster.services.markets.maker.house.report import HouseReport
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 _VAULT: Final = re.compile(r"(\d{1,18}):0x([0-9a-fA-F]{40})", re.ASCII)
@@ -94,12 +94,12 @@ def run(
 
     Example: quorumbook maker run markets.toml
     """
-    from quorumbook.cluster.markets.accepted import read_file_in_use, with_removed_rows
-    from quorumbook.cluster.markets.maker.maker import MakerStatus
-    from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-    from quorumbook.cluster.markets.maker.running import Exchange, make_markets
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
+    from quorumbook.cluster.services.markets.accepted import read_file_in_use, with_removed_rows
+    from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+    from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+    from quorumbook.cluster.services.markets.maker.running import Exchange, make_markets
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
@@ -119,7 +119,10 @@ def run(
 
 def _with_signed_parlays(markets: "MarketsFile") -> "MarketsFile":
     """Add the table [parlays] of the public file, if this is a launched server that has one."""
-    from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE, parlay_settings
+    from quorumbook.cluster.services.markets.sports.parlay_settings import (
+        SIGNED_FILE,
+        parlay_settings,
+    )
     from quorumbook.config.loading import read
 
     file = markets.path.with_name(SIGNED_FILE)
@@ -140,11 +143,11 @@ def odds(file: Path) -> Result:
 
     Example: quorumbook maker odds markets.toml
     """
-    from quorumbook.cluster.markets.file import read_markets_file
-    from quorumbook.cluster.markets.maker.odds_feed import current_pairings
-    from quorumbook.cluster.markets.matches.addresses import DAY_NS
-    from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-    from quorumbook.cluster.output.times import at_text
+    from quorumbook.cluster.runtime.output.times import at_text
+    from quorumbook.cluster.services.markets.file import read_markets_file
+    from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+    from quorumbook.cluster.services.markets.sports.addresses import DAY_NS
+    from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
 
     with failures_explained():
         tables = [one for one in read_markets_file(file).matches if one.odds]
@@ -198,9 +201,9 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
     """
     from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.machines.markets import known_maker
-    from quorumbook.cluster.markets.maker.house.report import read_house
-    from quorumbook.cluster.markets.maker.report import read_report
+    from quorumbook.cluster.operations.machines.markets import known_maker
+    from quorumbook.cluster.services.markets.maker.house.report import read_house
+    from quorumbook.cluster.services.markets.maker.report import read_report
 
     with failures_explained(ClientError):
         owner = Wallet.load(wallet).address if wallet else known_maker(data)

@@ -9,24 +9,29 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
-from quorumbook.cluster.commands.market_settings import COMMANDS
-from quorumbook.cluster.commands.options.amounts import Tick
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.final_steps import confirm_market, yes_option
-from quorumbook.cluster.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
-from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
-from quorumbook.cluster.commands.options.timestamps import TIME, TIME_OR_NEVER
-from quorumbook.cluster.commands.options.titles import Titles, first_texts, keep_texts, titles_of
-from quorumbook.cluster.commands.options.values import FEE_BPS, PRICE, TITLE
-from quorumbook.cluster.commands.reporting.currency import currency
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.pages import Page, page_options
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.series import import_markets
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import price, print_lines, shares
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.market_table import (
+from quorumbook.cluster.cli.commands.market_settings import COMMANDS
+from quorumbook.cluster.cli.commands.options.amounts import Tick
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.final_steps import confirm_market, yes_option
+from quorumbook.cluster.cli.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
+from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.cli.commands.options.timestamps import TIME, TIME_OR_NEVER
+from quorumbook.cluster.cli.commands.options.titles import (
+    Titles,
+    first_texts,
+    keep_texts,
+    titles_of,
+)
+from quorumbook.cluster.cli.commands.options.values import FEE_BPS, PRICE, TITLE
+from quorumbook.cluster.cli.commands.reporting.currency import currency
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.pages import Page, page_options
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.series import import_markets
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import price, print_lines, shares
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.market_table import (
     COLUMNS,
     STATES,
     as_dict,
@@ -39,15 +44,15 @@ from quorumbook.cluster.output.market_table import (
     terms_text,
     times_text,
 )
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.venue.created import require_created_market
-from quorumbook.cluster.venue.market_rules import MarketTemplate, give_rules, model_of
-from quorumbook.cluster.venue.real_markets import MIN_LOTS, NEEDS_CLOSING, has_real_money
-from quorumbook.cluster.venue.results import require_no_window
-from quorumbook.cluster.venue.roles import protection_of
-from quorumbook.cluster.venue.settled_markets import for_market
-from quorumbook.cluster.venue.votes import with_texts
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.venue.created import require_created_market
+from quorumbook.cluster.runtime.venue.market_rules import MarketTemplate, give_rules, model_of
+from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, NEEDS_CLOSING, has_real_money
+from quorumbook.cluster.runtime.venue.results import require_no_window
+from quorumbook.cluster.runtime.venue.roles import protection_of
+from quorumbook.cluster.runtime.venue.settled_markets import for_market
+from quorumbook.cluster.runtime.venue.votes import with_texts
 
 
 @click.group(

@@ -15,17 +15,17 @@ import click
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import RulesRecord
-from quorumbook.cluster.commands.options.changed_options import named_of
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER, WINDOW
-from quorumbook.cluster.commands.options.titles import first_texts, keep_rules
-from quorumbook.cluster.commands.options.values import PRICE, SECONDS, SHARES, USDC
-from quorumbook.cluster.commands.reporting.currency import currency
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.venue_access import trade
-from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.market_table import (
+from quorumbook.cluster.cli.commands.options.changed_options import named_of
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.timestamps import TIME_OR_NEVER, WINDOW
+from quorumbook.cluster.cli.commands.options.titles import first_texts, keep_rules
+from quorumbook.cluster.cli.commands.options.values import PRICE, SECONDS, SHARES, USDC
+from quorumbook.cluster.cli.commands.reporting.currency import currency
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.venue_access import trade
+from quorumbook.cluster.runtime.output.console import price
+from quorumbook.cluster.runtime.output.market_table import (
     delay_text,
     grid_text,
     guards_text,
@@ -33,15 +33,15 @@ from quorumbook.cluster.output.market_table import (
     terms_text,
     times_text,
 )
-from quorumbook.cluster.venue.market_rules import (
+from quorumbook.cluster.runtime.venue.market_rules import (
     change_terms,
     give_grid,
     give_guards,
     market_with_rules,
 )
-from quorumbook.cluster.venue.newer_commands import require_command
-from quorumbook.cluster.venue.roles import require_rules
-from quorumbook.cluster.venue.votes import with_texts
+from quorumbook.cluster.runtime.venue.newer_commands import require_command
+from quorumbook.cluster.runtime.venue.roles import require_rules
+from quorumbook.cluster.runtime.venue.votes import with_texts
 from quorumbook.node.domain.commands import TAKER_DELAY_SET
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import MAX_TAKER_DELAY_NS, NANOSECONDS_PER_SECOND

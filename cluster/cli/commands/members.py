@@ -8,24 +8,24 @@ from typing import Final
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.local.ownership import keep_owner
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.members import node_files
-from quorumbook.cluster.members.access import MemberAccess, NoLeaderError
-from quorumbook.cluster.members.changing import MemberChanges, require_new
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.members.wishes import Place, Wish
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.web.node_addresses import write_node_addresses
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.operations.members import node_files
+from quorumbook.cluster.operations.members.access import MemberAccess, NoLeaderError
+from quorumbook.cluster.operations.members.changing import MemberChanges, require_new
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.operations.members.wishes import Place, Wish
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.own_key import require_operator
+from quorumbook.cluster.runtime.local.ownership import keep_owner
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.services.web.node_addresses import write_node_addresses
 from quorumbook.config import Endpoint
 from quorumbook.node.membership.requests import Change
 
@@ -329,7 +329,7 @@ def _steps_for_new(data: Path, report: Report, number: int) -> list[str]:
 
 
 def _steps_for_move(data: Path, number: int) -> list[str]:
-    from quorumbook.cluster.local.key_transfer import transfer_command
+    from quorumbook.cluster.runtime.local.key_transfer import transfer_command
 
     deployment = open_deployment(data)
     host, client, peer, http = msgspec.structs.astuple(deployment.member(number))[1:]

@@ -10,20 +10,20 @@ from typing import TextIO
 
 import click
 
-from quorumbook.cluster.commands import node_accept, node_ok_to_stop
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.local_nodes import folder_here
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.autostart import PAUSED, pause_autostart
-from quorumbook.cluster.local.deployment import Deployment, open_deployment, open_to_stop
-from quorumbook.cluster.local.processes import await_stopped, signal_node, start_node
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands import node_accept, node_ok_to_stop
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.local_nodes import folder_here
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.deploy.autostart import PAUSED, pause_autostart
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment, open_to_stop
+from quorumbook.cluster.runtime.local.processes import await_stopped, signal_node, start_node
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _FOLLOW_SECONDS = 0.2
 

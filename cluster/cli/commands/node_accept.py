@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.status import Confirmation, fetch_status
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.late_report import late_dict, late_lines
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.status import Confirmation, fetch_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.late_report import late_dict, late_lines
+from quorumbook.cluster.runtime.output.times import at_text
 
 if TYPE_CHECKING:
     from quorumbook.node.confirmation.late_entries import LateReport

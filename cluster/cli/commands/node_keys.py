@@ -7,17 +7,17 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.console import print_json
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.console import print_json
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.local.certificates import Certificates
+    from quorumbook.cluster.runtime.local.certificates import Certificates
 
 _DONE: Final = {
     "certificates": "every node on this machine has new certificates.",
@@ -74,8 +74,8 @@ def rotate(step: str | None, *, data: Path) -> Result:
 
     Example: quorumbook keys rotate --authority announce
     """
-    from quorumbook.cluster.local import key_transfer
-    from quorumbook.cluster.local.cluster_key import ClusterKey
+    from quorumbook.cluster.runtime.local import key_transfer
+    from quorumbook.cluster.runtime.local.cluster_key import ClusterKey
 
     with failures_explained():
         deployment = open_deployment(data)
@@ -100,7 +100,7 @@ def rotate(step: str | None, *, data: Path) -> Result:
 
 def _require_turn(deployment: Deployment, certificates: "Certificates", step: str) -> None:
     """Raise DeploymentError if a step would cut off a node that is on another machine."""
-    from quorumbook.cluster.local.key_transfer import transfer_command, waiting_nodes
+    from quorumbook.cluster.runtime.local.key_transfer import transfer_command, waiting_nodes
 
     if not deployment.members_elsewhere():
         return
@@ -124,7 +124,7 @@ def export(number: int, *, data: Path, as_json: bool) -> None:
 
     Example: quorumbook keys export 2 > keys-2.json
     """
-    from quorumbook.cluster.local.key_transfer import export_keys, mark_exported
+    from quorumbook.cluster.runtime.local.key_transfer import export_keys, mark_exported
 
     del as_json  # The output is always JSON.
     with failures_explained():
@@ -147,7 +147,7 @@ def install(*, data: Path) -> Result:
 
     Example: quorumbook keys install --data /var/lib/quorumbook
     """
-    from quorumbook.cluster.local.key_transfer import install_keys
+    from quorumbook.cluster.runtime.local.key_transfer import install_keys
 
     with failures_explained():
         deployment = open_deployment(data)
@@ -161,7 +161,7 @@ def install(*, data: Path) -> Result:
 
 def _authority(deployment: Deployment) -> "Certificates":
     """Return the certificates. Raises DeploymentError on any machine but the operator's."""
-    from quorumbook.cluster.local.certificates import Certificates
+    from quorumbook.cluster.runtime.local.certificates import Certificates
 
     certificates = Certificates(deployment.root, deployment.members)
     is_operator = certificates.can_sign() or (deployment.root / "operator.key").exists()

@@ -6,18 +6,18 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.joined_server import is_joined_server
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.joined_server import is_joined_server
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.releases.turns import Turns
+    from quorumbook.cluster.operations.releases.turns import Turns
 
 _STEADY_SECONDS: Final = 3.0
 """The others must be well for so long, because a node notices some faults only after seconds."""
@@ -89,7 +89,7 @@ def _await_others(deployment: Deployment, number: int, timeout: int) -> None:
 
 def _turns_of(deployment: Deployment, number: int) -> "Turns | None":
     """Return None until a leader tells whether the exchange has a vault, and so settlers."""
-    from quorumbook.cluster.releases.turns import Turns
+    from quorumbook.cluster.operations.releases.turns import Turns
 
     for status in poll_status(deployment).values():
         if status and status.ready:

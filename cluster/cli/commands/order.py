@@ -10,27 +10,27 @@ from quorumbook.client import Client, ClientError, Reply
 from quorumbook.client.commands.batch import QuoteLeg
 from quorumbook.client.record_types.records import OrderRecord, WaitingOrderRecord
 from quorumbook.client.wide_numbers import ID_BITS
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET, MARKET_OR_ALL
-from quorumbook.cluster.commands.options.order_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET, MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.order_options import (
     accept_by_option,
     group_option,
     of_all,
     order_of,
     order_options,
 )
-from quorumbook.cluster.commands.options.values import (
+from quorumbook.cluster.cli.commands.options.values import (
     NUMBER_OR_ALL,
     ORDER_ID,
     PRICE,
     SHARES,
     owner_of,
 )
-from quorumbook.cluster.commands.reporting.currency import currency, money
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import price, shares, usdc
+from quorumbook.cluster.cli.commands.reporting.currency import currency, money
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Side
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -8,15 +8,15 @@ from typing import Final
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.machines.database_roles import OWNER, role_name, set_web_password
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.machines.database_roles import OWNER, role_name, set_web_password
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 OWNER_VARIABLE: Final = "QUORUMBOOK_HISTORY"
 REPORT: Final = click.Path(exists=True, dir_okay=False, path_type=Path)
@@ -41,8 +41,8 @@ def init_all(*, copies: Path, data: Path, as_json: bool) -> None:
 
     Example: quorumbook keys init-all --copy /root/keys --data /var/lib/quorumbook > report.json
     """
-    from quorumbook.cluster.machines.own_keys import make_own_keys, read_own_keys
-    from quorumbook.cluster.machines.reports import Report
+    from quorumbook.cluster.operations.machines.own_keys import make_own_keys, read_own_keys
+    from quorumbook.cluster.operations.machines.reports import Report
 
     del as_json  # The output is always JSON.
     with failures_explained():
@@ -70,7 +70,7 @@ def grant_database(report: Path, *, data: Path) -> Result:
     """
     from quorumbook.client import ClientError
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.machines.reports import database_verifier, read_report
+    from quorumbook.cluster.operations.machines.reports import database_verifier, read_report
 
     role = role_name("web")
     with failures_explained(ClientError):

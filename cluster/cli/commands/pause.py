@@ -5,13 +5,17 @@ from pathlib import Path
 import click
 
 from quorumbook.client import Client, Reply
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.subjects import account_number
-from quorumbook.cluster.commands.options.values import NUMBER
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.resuming import note_resumed, providers_option, require_agreement
-from quorumbook.cluster.commands.venue_access import trade
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.subjects import account_number
+from quorumbook.cluster.cli.commands.options.values import NUMBER
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.resuming import (
+    note_resumed,
+    providers_option,
+    require_agreement,
+)
+from quorumbook.cluster.cli.commands.venue_access import trade
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
 LEVELS = {level.name.lower().replace("_", "-"): level for level in PauseLevel}

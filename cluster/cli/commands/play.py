@@ -9,31 +9,31 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.catalogue import play_tables, seasons
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER
-from quorumbook.cluster.catalogue.play_tables import Invitation
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.commands import play_webhook
-from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.key_options import role_key_option
-from quorumbook.cluster.commands.options.web_settings import web_settings_option
-from quorumbook.cluster.commands.play_members import (
+from quorumbook.cluster.cli.commands import play_webhook
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.key_options import role_key_option
+from quorumbook.cluster.cli.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.cli.commands.play_members import (
     AMOUNT,
     COMMANDS,
     await_granter,
     play_transaction,
     site_origin,
 )
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.play import key_file, terms_text
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.joiners import without_joiners
-from quorumbook.cluster.web.members.changes import start_season
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.operations.deploy.play import key_file, terms_text
+from quorumbook.cluster.runtime.catalogue import play_tables, seasons
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER
+from quorumbook.cluster.runtime.catalogue.play_tables import Invitation
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
+from quorumbook.cluster.services.web.members.changes import start_season
 
 _YEAR_SECONDS: Final = 366 * 86_400
 
@@ -228,9 +228,9 @@ def run(
 
     Example: quorumbook play run --metrics 127.0.0.1:7401
     """
-    from quorumbook.cluster.granter import run_granter
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.play.granter import run_granter
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):

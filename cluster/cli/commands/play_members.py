@@ -10,34 +10,34 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.final_steps import confirm, yes_option
+from quorumbook.cluster.cli.commands.options.member_names import account_named
+from quorumbook.cluster.cli.commands.options.subjects import account_record, typed_address
+from quorumbook.cluster.cli.commands.options.values import is_number
+from quorumbook.cluster.cli.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.operations.deploy.play import currency_of
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
     Request,
     find_request,
     requests_about,
 )
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.final_steps import confirm, yes_option
-from quorumbook.cluster.commands.options.member_names import account_named
-from quorumbook.cluster.commands.options.subjects import account_record, typed_address
-from quorumbook.cluster.commands.options.values import is_number
-from quorumbook.cluster.commands.options.web_settings import web_settings_option
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.deploy.play import currency_of
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.installation import find_installation, find_settings
-from quorumbook.cluster.web.members import changes, links, listing
-from quorumbook.cluster.web.members.dismissal import unsettled_in
-from quorumbook.cluster.web.members.partners import find_partners
-from quorumbook.cluster.web.settings import origin_of
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.installation import find_installation, find_settings
+from quorumbook.cluster.services.web.members import changes, links, listing
+from quorumbook.cluster.services.web.members.dismissal import unsettled_in
+from quorumbook.cluster.services.web.members.partners import find_partners
+from quorumbook.cluster.services.web.settings import origin_of
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 AMOUNT: Final = Amount("amount", MICRO_USDC_PER_USDC, changes.GIFT_MAX)

@@ -9,16 +9,16 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import moderation_tables
-from quorumbook.cluster.catalogue.webhook import read_webhook, set_webhook
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.questions import ask_hidden
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.play import currency_of
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.installation import find_installation, find_settings
-from quorumbook.cluster.web.settings import origin_of
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.questions import ask_hidden
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.deploy.play import currency_of
+from quorumbook.cluster.runtime.catalogue import moderation_tables
+from quorumbook.cluster.runtime.catalogue.webhook import read_webhook, set_webhook
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.web.installation import find_installation, find_settings
+from quorumbook.cluster.services.web.settings import origin_of
 
 
 @click.command("webhook", short_help="post questions and results to Discord or Slack")

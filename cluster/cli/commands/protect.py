@@ -7,14 +7,14 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.machines.roles import wants_signed_commands
-from quorumbook.cluster.output.failure import VotesMissingError
-from quorumbook.cluster.venue.clients import trade
-from quorumbook.cluster.venue.replica_keys import save_replica_keys
-from quorumbook.cluster.venue.roles import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.machines.roles import wants_signed_commands
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
+from quorumbook.cluster.runtime.venue.roles import (
     await_complete,
     require_rules,
     require_signatures,

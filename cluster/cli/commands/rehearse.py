@@ -5,13 +5,13 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
-from quorumbook.cluster.commands.options.launch_options import mistakes_listed
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.releases.installed import own_release
+from quorumbook.cluster.cli.commands.options.backup_options import backup_failures_explained
+from quorumbook.cluster.cli.commands.options.launch_options import mistakes_listed
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.releases.installed import own_release
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.command("rehearse", short_help="practise a launch and a restore on this machine")
@@ -39,7 +39,7 @@ def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
 
     Example: quorumbook rehearse exchange.toml
     """
-    from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
+    from quorumbook.cluster.demo.rehearsal.rehearsing import rehearsal_of
     from quorumbook.contracts.deploy import FAILURES
 
     if by_hand and not own_release():

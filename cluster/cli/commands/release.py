@@ -6,17 +6,17 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
-from quorumbook.cluster.releases.installed import own_release
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
+from quorumbook.cluster.operations.releases.installed import own_release
+from quorumbook.cluster.operations.releases.quorum import refresh_quorum, stored_quorum
+from quorumbook.cluster.operations.releases.signing import VALID_DAYS, sign_release
 from quorumbook.cluster.releases.installing import InstallError, commit_of, hash_of, pack
-from quorumbook.cluster.releases.quorum import refresh_quorum, stored_quorum
-from quorumbook.cluster.releases.signing import VALID_DAYS, sign_release
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
 
 _CHECKOUT = click.Path(exists=True, file_okay=False, path_type=Path)
 

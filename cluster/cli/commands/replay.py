@@ -9,30 +9,30 @@ import click
 import uvloop
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.log import damage_explained
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.load.bulk_session import WINDOW
-from quorumbook.cluster.load.flow import Flow, FlowError, read_flow
-from quorumbook.cluster.load.flow_rejections import (
+from quorumbook.cluster.cli.commands.log import damage_explained
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.demo.load.bulk_session import WINDOW
+from quorumbook.cluster.demo.load.flow import Flow, FlowError, read_flow
+from quorumbook.cluster.demo.load.flow_rejections import (
     Rejection,
     explain_rejections,
     orders_in_question,
 )
-from quorumbook.cluster.load.flow_setup import FlowSetupError
-from quorumbook.cluster.load.replaying import (
+from quorumbook.cluster.demo.load.flow_setup import FlowSetupError
+from quorumbook.cluster.demo.load.replaying import (
     CONNECTIONS_MAX,
     LoadOptions,
     ReplayResult,
     replay_flow,
 )
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.own_key import require_operator
+from quorumbook.cluster.runtime.local.processes import await_leader
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
 
 
 @click.command("replay", short_help="send recorded orders to the cluster")

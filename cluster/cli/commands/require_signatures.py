@@ -4,12 +4,12 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.roles import record_replica_keys, require_signatures
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.roles import record_replica_keys, require_signatures
 
 
 @click.command("require-signatures", short_help="require a signature on every command")

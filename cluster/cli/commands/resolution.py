@@ -8,20 +8,24 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, Reply
 from quorumbook.client.commands.resolving import Attestation, attested_terms
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.final_steps import confirm_market, is_asking, yes_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.values import PRICE
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.results import step_for
-from quorumbook.cluster.venue.settled_markets import for_market
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.final_steps import (
+    confirm_market,
+    is_asking,
+    yes_option,
+)
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.values import PRICE
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
+from quorumbook.cluster.runtime.output.console import price
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.results import step_for
+from quorumbook.cluster.runtime.venue.settled_markets import for_market
 from quorumbook.node.domain.command_senders import COMMAND_SINCE
 from quorumbook.node.domain.commands import ATTEST_WITH_TERMS
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE

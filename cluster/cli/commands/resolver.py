@@ -9,11 +9,11 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import VARIABLE
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.key_options import role_key_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.key_options import role_key_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 
 _FILE = click.Path(dir_okay=False, path_type=Path)
 
@@ -51,12 +51,12 @@ def run(
 
     Example: quorumbook resolver run markets.toml --role-key resolver.key --node 10.0.0.1:7410
     """
-    from quorumbook.cluster.local.deployment import open_deployment
-    from quorumbook.cluster.markets.accepted import read_file_in_use
-    from quorumbook.cluster.markets.resolvers.running import run_resolver
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.source import find_source
-    from quorumbook.cluster.web.installation import catalogue_address, is_known
+    from quorumbook.cluster.runtime.local.deployment import open_deployment
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.markets.accepted import read_file_in_use
+    from quorumbook.cluster.services.markets.resolvers.running import run_resolver
+    from quorumbook.cluster.services.web.installation import catalogue_address, is_known
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):

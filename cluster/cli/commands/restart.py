@@ -4,16 +4,16 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.deploy.markets import require_unedited_file
-from quorumbook.cluster.deploy.upgrade_record import FOLDER
-from quorumbook.cluster.deploy.upgrading import Upgrade
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.deploy.markets import require_unedited_file
+from quorumbook.cluster.operations.deploy.upgrade_record import FOLDER
+from quorumbook.cluster.operations.deploy.upgrading import Upgrade
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.command("restart", short_help="restart a running cluster, node by node")

@@ -9,13 +9,13 @@ import msgspec
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.backups.restore_point import RestorePoint, read_point, write_point
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.settlement.vault_options import joined_urls
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.local.deployment import node_folders
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault, settlers_providers
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.settlement.vault_options import joined_urls
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.local.deployment import node_folders
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.restore_point import RestorePoint, read_point, write_point
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault, settlers_providers
 from quorumbook.config.chain_providers import must_agree, provider_urls
 from quorumbook.config.settler import is_http_address
 from quorumbook.node.domain import commands
@@ -90,10 +90,10 @@ def _chain_nodes(data: Path, rpc: str | None) -> tuple[str, ...]:
 async def _compare(
     client: Client, state: VaultRecord, urls: tuple[str, ...], point: RestorePoint, *, agree: bool
 ) -> None:
-    from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
-    from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.procedures.restored import (
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+    from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
+    from quorumbook.cluster.services.settlement.alarms import Alarm
+    from quorumbook.cluster.services.settlement.procedures.restored import (
         compare_with_vault,
         require_current,
     )

@@ -11,17 +11,17 @@ from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.record_types.life_records import KillSwitchRecord, PauseRecord
 from quorumbook.client.record_types.owner_records import RateLimitRecord, TradingLimitsRecord
 from quorumbook.client.record_types.parlay_records import HouseRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
-from quorumbook.cluster.commands.options.subjects import subject_number
-from quorumbook.cluster.commands.options.values import NUMBER, SHARES, USDC
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.risk_agents import COMMANDS
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import shares
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.newer_commands import require_command
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.cli.commands.options.subjects import subject_number
+from quorumbook.cluster.cli.commands.options.values import NUMBER, SHARES, USDC
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.risk_agents import COMMANDS
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import shares
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.newer_commands import require_command
 from quorumbook.node.domain.commands import HOUSE_SET, MAX_RATE_FACTOR, RATE_SET
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 

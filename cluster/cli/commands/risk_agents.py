@@ -9,17 +9,17 @@ from quorumbook.client import Client
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.client.record_types.owner_records import AgentRecord
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.market_names import MARKET_OR_ALL
-from quorumbook.cluster.commands.options.subjects import public_key
-from quorumbook.cluster.commands.options.timestamps import TIME_OR_NEVER
-from quorumbook.cluster.commands.options.values import NUMBER, USDC, owner_of
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.market_names import MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.subjects import public_key
+from quorumbook.cluster.cli.commands.options.timestamps import TIME_OR_NEVER
+from quorumbook.cluster.cli.commands.options.values import NUMBER, USDC, owner_of
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain.commands import EVENT_ENTRY
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

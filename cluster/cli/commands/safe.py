@@ -4,12 +4,12 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.launch_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.launch_options import (
     person_here,
 )
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 
 
 @click.group("safe", short_help="renew or open the file for your safe")
@@ -32,10 +32,16 @@ def write(*, data: Path) -> Result:
 
     Example: quorumbook safe write
     """
-    from quorumbook.cluster.launch.machine import Machine
-    from quorumbook.cluster.launch.machine_keys import warn_of_other_signers, write_machine_safe
-    from quorumbook.cluster.launch.operator_folder import seal_invitations, write_operator_safe
-    from quorumbook.cluster.launch.safes import AGREEMENT
+    from quorumbook.cluster.operations.launch.machine import Machine
+    from quorumbook.cluster.operations.launch.machine_keys import (
+        warn_of_other_signers,
+        write_machine_safe,
+    )
+    from quorumbook.cluster.operations.launch.operator_folder import (
+        seal_invitations,
+        write_operator_safe,
+    )
+    from quorumbook.cluster.operations.launch.safes import AGREEMENT
 
     with failures_explained():
         if (data / AGREEMENT).exists():
@@ -62,7 +68,7 @@ def open_file(file: Path, folder: Path) -> Result:
 
     Example: quorumbook safe open /media/safe/ana-20300130-140000.safe ~/exchange
     """
-    from quorumbook.cluster.launch.safes import open_safe, write_files
+    from quorumbook.cluster.operations.launch.safes import open_safe, write_files
 
     with failures_explained():
         if any(folder.glob("*")):

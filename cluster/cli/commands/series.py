@@ -10,25 +10,25 @@ import click
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.key_options import role_key_option
-from quorumbook.cluster.commands.options.titles import catalogue_of
-from quorumbook.cluster.commands.reporting.currency import currency
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.own_key import own_key_file
-from quorumbook.cluster.output.console import price, print_lines, usdc
-from quorumbook.cluster.output.error_hints import advised
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.key_options import role_key_option
+from quorumbook.cluster.cli.commands.options.titles import catalogue_of
+from quorumbook.cluster.cli.commands.reporting.currency import currency
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.own_key import own_key_file
+from quorumbook.cluster.runtime.output.console import price, print_lines, usdc
+from quorumbook.cluster.runtime.output.error_hints import advised
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.markets.importing import Import
-    from quorumbook.cluster.markets.model import EventPlan, MarketPlan
+    from quorumbook.cluster.services.markets.importing import Import
+    from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 
 _FILE = click.Path(dir_okay=False, path_type=Path)
 _COLUMNS = (
@@ -49,8 +49,8 @@ def _connector(
     data: Path, nodes: tuple[Address, ...], key: Path | None, authorities: Path | None
 ) -> Callable[[], Client]:
     from quorumbook.client.history.location import history_address
-    from quorumbook.cluster.markets.programs import CREATOR
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.markets.programs import CREATOR
 
     if nodes and not data.is_dir() and history_address(data).startswith(str(data)):
         raise DeploymentError(
@@ -87,10 +87,10 @@ def import_markets(
 
     Example: quorumbook market import markets.csv --dry-run
     """
-    from quorumbook.cluster.deploy.maker import maker_cash
-    from quorumbook.cluster.markets.file import read_markets_file
-    from quorumbook.cluster.markets.importing import plan_import, run_import
-    from quorumbook.cluster.markets.maker.funding import cash_needed, shortage
+    from quorumbook.cluster.operations.deploy.maker import maker_cash
+    from quorumbook.cluster.services.markets.file import read_markets_file
+    from quorumbook.cluster.services.markets.importing import plan_import, run_import
+    from quorumbook.cluster.services.markets.maker.funding import cash_needed, shortage
 
     async def work(client: Client) -> Result:
         with catalogue_of(data) as catalogue, Progress() as progress:
@@ -162,7 +162,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
 
 
 def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
-    from quorumbook.cluster.parsing.written_durations import duration_text
+    from quorumbook.cluster.runtime.parsing.written_durations import duration_text
 
     terms, delay_ns = market.terms, market.taker_delay_ns(time.time_ns())
     return (
@@ -212,12 +212,12 @@ def run(
 
     Example: quorumbook series run markets.toml --metrics 127.0.0.1:7406
     """
-    from quorumbook.cluster.markets.accepted import is_copy, read_file_in_use
-    from quorumbook.cluster.markets.file import read_markets_file
-    from quorumbook.cluster.markets.programs import is_remembered, record_of
-    from quorumbook.cluster.markets.scheduler import Scheduler
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
+    from quorumbook.cluster.services.markets.accepted import is_copy, read_file_in_use
+    from quorumbook.cluster.services.markets.file import read_markets_file
+    from quorumbook.cluster.services.markets.programs import is_remembered, record_of
+    from quorumbook.cluster.services.markets.scheduler import Scheduler
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError), catalogue_of(data) as catalogue:
@@ -244,9 +244,9 @@ def show(file: Path) -> Result:
     """
     from itertools import islice
 
-    from quorumbook.cluster.markets.file import read_markets_file
-    from quorumbook.cluster.markets.resolvers.fixtures import preview
-    from quorumbook.cluster.markets.safeguards import with_safeguards
+    from quorumbook.cluster.services.markets.file import read_markets_file
+    from quorumbook.cluster.services.markets.safeguards import with_safeguards
+    from quorumbook.cluster.services.markets.sports.fixtures import preview
 
     with failures_explained():
         content = read_markets_file(file)

@@ -6,14 +6,14 @@ from pathlib import Path
 import click
 
 from quorumbook.client import Client, Reply
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.renamed_commands import RenamedGroup
-from quorumbook.cluster.commands.options.values import NUMBER, SHARES, owner_of
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.venue_access import trade
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
+from quorumbook.cluster.cli.commands.options.values import NUMBER, SHARES, owner_of
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.venue_access import trade
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 @click.group(

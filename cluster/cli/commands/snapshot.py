@@ -8,15 +8,15 @@ import click
 import uvloop
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.local_nodes import folders_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.load.flow_setup import FlowSetupError, execute
-from quorumbook.cluster.load.replaying import operator_session
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.own_key import require_operator
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.local_nodes import folders_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.demo.load.flow_setup import FlowSetupError, execute
+from quorumbook.cluster.demo.load.replaying import operator_session
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.own_key import require_operator
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.group("snapshot", short_help="create and list snapshots")

@@ -5,16 +5,20 @@ from pathlib import Path
 import click
 import msgspec
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.joined_server import units_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.deploy.autostart import PAUSED, autostart_state
-from quorumbook.cluster.deploy.claimer import claims_left
-from quorumbook.cluster.deploy.history import has_history, history_process, history_trouble
-from quorumbook.cluster.deploy.kinds import traits_of
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.joined_server import units_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.operations.deploy.autostart import PAUSED, autostart_state
+from quorumbook.cluster.operations.deploy.claimer import claims_left
+from quorumbook.cluster.operations.deploy.history import (
+    has_history,
+    history_process,
+    history_trouble,
+)
+from quorumbook.cluster.operations.deploy.kinds import traits_of
+from quorumbook.cluster.operations.deploy.programs import (
     CLAIMER,
     OF_MARKETS,
     RECORDER,
@@ -22,15 +26,15 @@ from quorumbook.cluster.deploy.programs import (
     ProgramKind,
     kind_of,
 )
-from quorumbook.cluster.deploy.starter import ProgramState, program_states
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.local.status import NodeStatus, other_process_at, poll_status
-from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.markets.programs import RECORD
-from quorumbook.cluster.monitoring.trading_checks import restrictions_of
-from quorumbook.cluster.venue.trading_rules import outdated_rules
-from quorumbook.cluster.web.processes import find_web, health_of
+from quorumbook.cluster.operations.deploy.starter import ProgramState, program_states
+from quorumbook.cluster.operations.monitoring.trading_checks import restrictions_of
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.local.status import NodeStatus, other_process_at, poll_status
+from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
+from quorumbook.cluster.services.markets.programs import RECORD
+from quorumbook.cluster.services.web.processes import find_web, health_of
 
 _DIGITS = 12
 
@@ -92,7 +96,9 @@ def command(*, data: Path) -> Result:
 def _markets_trouble(root: Path) -> str:
     if not (root / RECORD).exists():
         return ""
-    from quorumbook.cluster.markets.accepted import markets_file_trouble  # It is slow to import.
+    from quorumbook.cluster.services.markets.accepted import (
+        markets_file_trouble,  # It is slow to import.
+    )
 
     return markets_file_trouble(root)
 

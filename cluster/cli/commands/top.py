@@ -6,13 +6,13 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.monitoring.live_figures import Figures, Report, compare, report
-from quorumbook.cluster.output.console import print_json
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.live_figures import Figures, Report, compare, report
+from quorumbook.cluster.runtime.output.console import print_json
 
 
 @click.command("top", short_help="watch nodes, latency, markets, settlement and alerts")
@@ -50,7 +50,7 @@ def command(every: float, prometheus: str, *, data: Path, as_json: bool) -> None
             return
         if not sys.stdout.isatty():
             raise click.UsageError("this needs a terminal; --json prints the figures once")
-    from quorumbook.cluster.monitoring.top_screen import TopScreen
+    from quorumbook.cluster.operations.monitoring.top_screen import TopScreen
 
     read(data, lambda client: TopScreen(deployment, client, prometheus, every).run_async())
 

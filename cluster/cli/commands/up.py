@@ -7,28 +7,28 @@ from typing import Any
 import click
 from click.core import ParameterSource
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.deposits_option import deposits_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.kind_option import kind_option
-from quorumbook.cluster.commands.options.play_options import play_option, url_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.deploy.autostart import pause_autostart, resume_autostart
-from quorumbook.cluster.deploy.description import ContradictionError, Description
-from quorumbook.cluster.deploy.history import history_process
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.deposits_option import deposits_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.kind_option import kind_option
+from quorumbook.cluster.cli.commands.options.play_options import play_option, url_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result
+from quorumbook.cluster.operations.deploy.autostart import pause_autostart, resume_autostart
+from quorumbook.cluster.operations.deploy.description import ContradictionError, Description
+from quorumbook.cluster.operations.deploy.history import history_process
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.programs import (
     MARKETS_FOLDERS,
 )
-from quorumbook.cluster.deploy.settlement import (
+from quorumbook.cluster.operations.deploy.settlement import (
     NONE,
     SettlementOptions,
 )
-from quorumbook.cluster.deploy.starting import Started, start_exchange
-from quorumbook.cluster.deploy.wanted import read_wanted
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.operations.deploy.starting import Started, start_exchange
+from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
     Plan,
@@ -36,14 +36,14 @@ from quorumbook.cluster.local.deployment import (
     holds_cluster,
     open_deployment,
 )
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.runtime.local.processes import (
     Watch,
     end_on_sigterm,
     stop_all,
 )
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 
@@ -262,7 +262,7 @@ def _chosen_backups(data: Path, store: str, url: str) -> str:
 
 
 def _limits_of_a_launch() -> tuple[int, ...]:
-    from quorumbook.cluster.public_file.exchange_file import LAUNCH_LIMITS
+    from quorumbook.cluster.operations.public_file.exchange_file import LAUNCH_LIMITS
 
     return genesis_limits("production", LAUNCH_LIMITS)
 

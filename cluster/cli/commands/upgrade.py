@@ -9,28 +9,31 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.commands.doctor_proxy import check_proxy
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.upgrade_rules import has_services, switch_to_newest_rules
-from quorumbook.cluster.deploy.autostart import autostart_state, use_this_installation
-from quorumbook.cluster.deploy.markets import require_readable_file, require_unedited_file
-from quorumbook.cluster.deploy.play import keep_currency
-from quorumbook.cluster.deploy.upgrade_record import FOLDER
-from quorumbook.cluster.deploy.upgrading import Upgrade
-from quorumbook.cluster.local.changed_code import code_changed_at, require_built
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.programs import Program, running_program
-from quorumbook.cluster.local.same_state import await_same_state
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.markets.accepted import keep_first_copy
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.trading_rules import outdated_rules
+from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.upgrade_rules import has_services, switch_to_newest_rules
+from quorumbook.cluster.operations.deploy.autostart import autostart_state, use_this_installation
+from quorumbook.cluster.operations.deploy.markets import (
+    require_readable_file,
+    require_unedited_file,
+)
+from quorumbook.cluster.operations.deploy.play import keep_currency
+from quorumbook.cluster.operations.deploy.upgrade_record import FOLDER
+from quorumbook.cluster.operations.deploy.upgrading import Upgrade
+from quorumbook.cluster.runtime.local.changed_code import code_changed_at, require_built
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.programs import Program, running_program
+from quorumbook.cluster.runtime.local.same_state import await_same_state
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
+from quorumbook.cluster.services.markets.accepted import keep_first_copy
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 _WAIT_SECONDS = 600
@@ -151,9 +154,9 @@ def _let_new_release_finish(data: Path) -> None:
 
 
 def _to_release(file: Path, data: Path, wait: int, *, back: bool, now: bool) -> Result:
+    from quorumbook.cluster.operations.releases.signing import read_release
+    from quorumbook.cluster.operations.releases.upgrading import MachineUpgrade
     from quorumbook.cluster.releases.installing import InstallError, Releases, receipt_in
-    from quorumbook.cluster.releases.signing import read_release
-    from quorumbook.cluster.releases.upgrading import MachineUpgrade
 
     def tell(line: str) -> None:
         with suppress(OSError):

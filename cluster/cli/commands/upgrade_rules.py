@@ -8,16 +8,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.deploy.starter import program_states
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.process_table import UnseenProcessError
-from quorumbook.cluster.local.programs import running_program
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.venue.roles import agree
-from quorumbook.cluster.venue.trading_rules import rules_in_force, switch_rules
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.operations.deploy.starter import program_states
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError
+from quorumbook.cluster.runtime.local.programs import running_program
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 PATIENCE_SECONDS: Final = 90.0
@@ -95,8 +95,10 @@ def _of_nodes(deployment: Deployment) -> Iterator[str]:
 
 def _of_programs(root: Path) -> Iterator[str]:
     if _is_launched(root):
-        from quorumbook.cluster.launch.upkeep.readiness import servers_obstacles  # It is slow.
-        from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+        from quorumbook.cluster.operations.launch.upkeep.readiness import (
+            servers_obstacles,  # It is slow.
+        )
+        from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
         yield from servers_obstacles(read_exchange(root / FILE))
     for program in program_states(root):

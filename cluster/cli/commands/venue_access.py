@@ -5,9 +5,9 @@ from pathlib import Path
 from typing import TypeVar
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.output.failure import VotesMissingError
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.venue import clients
 
 _T = TypeVar("_T")
 

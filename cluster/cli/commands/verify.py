@@ -5,14 +5,14 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.local_nodes import folders_here
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import print_lines, usdc
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.local_nodes import folders_here
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.console import print_lines, usdc
+from quorumbook.cluster.runtime.output.progress import Progress
 
 if TYPE_CHECKING:
     from quorumbook.node.audit.report import AuditReport

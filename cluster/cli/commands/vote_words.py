@@ -16,16 +16,20 @@ from quorumbook.client import Client
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, confirmed_teams, match_titles
-from quorumbook.cluster.catalogue.waiting_rules import waiting_rules
-from quorumbook.cluster.commands.options.final_steps import outcome_text
-from quorumbook.cluster.commands.options.titles import read_texts
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.series import is_period
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.parsing.titles import log_name
-from quorumbook.cluster.venue.results import proposed_price, steps_for, void_prices_of
-from quorumbook.cluster.venue.votes import fields_of, number_in
+from quorumbook.cluster.cli.commands.options.final_steps import outcome_text
+from quorumbook.cluster.cli.commands.options.titles import read_texts
+from quorumbook.cluster.runtime.catalogue.team_names import (
+    MATCH_MARKET,
+    confirmed_teams,
+    match_titles,
+)
+from quorumbook.cluster.runtime.catalogue.waiting_rules import waiting_rules
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.parsing.titles import log_name
+from quorumbook.cluster.runtime.venue.results import proposed_price, steps_for, void_prices_of
+from quorumbook.cluster.runtime.venue.votes import fields_of, number_in
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.cluster.services.markets.series import is_period
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.event_results import winner_places
 from quorumbook.node.domain.terms import MarketState, PauseScope, ResolutionStage, Scope

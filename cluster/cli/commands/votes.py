@@ -7,26 +7,36 @@ from pathlib import Path
 import click
 
 from quorumbook.client import Client, Reply
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.options.titles import publish_voted_rules
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.resuming import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.options.titles import publish_voted_rules
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.resuming import (
     ends_halt,
     note_resumed,
     providers_option,
     require_agreement,
 )
-from quorumbook.cluster.commands.upgrade_rules import await_readiness
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.commands.vote_words import VoteReader, Words
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.replica_keys import save_replica_keys
-from quorumbook.cluster.venue.roles import await_complete, has_rules, protection_of, require_rules
-from quorumbook.cluster.venue.votes import WaitingCommand, fields_of, number_in, waiting_commands
+from quorumbook.cluster.cli.commands.upgrade_rules import await_readiness
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.cli.commands.vote_words import VoteReader, Words
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
+from quorumbook.cluster.runtime.venue.roles import (
+    await_complete,
+    has_rules,
+    protection_of,
+    require_rules,
+)
+from quorumbook.cluster.runtime.venue.votes import (
+    WaitingCommand,
+    fields_of,
+    number_in,
+    waiting_commands,
+)
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.groups import NEWEST_RULES
 

@@ -6,11 +6,11 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET_OR_ALL
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import price, print_json, print_lines, shares
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import price, print_json, print_lines, shares
 from quorumbook.node.domain.terms import MarketState, Side
 
 _LINE = "{:>6} {:>10} {:>6} | {:<6} {:<10} {:>6} {:>10} {:>13}"

@@ -6,26 +6,26 @@ from pathlib import Path
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import EVENT, MARKET
-from quorumbook.cluster.commands.options.subjects import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import EVENT, MARKET
+from quorumbook.cluster.cli.commands.options.subjects import (
     account_at,
     account_number,
     account_record,
     payee_record,
     typed_address,
 )
-from quorumbook.cluster.commands.options.timestamps import Timestamp
-from quorumbook.cluster.commands.options.values import is_number, owner_of
-from quorumbook.cluster.commands.options.web_settings import web_settings_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.cli.commands.options.timestamps import Timestamp
+from quorumbook.cluster.cli.commands.options.values import is_number, owner_of
+from quorumbook.cluster.cli.commands.options.web_settings import web_settings_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.contracts.addresses import checksummed, parse_address
 from quorumbook.node.domain.commands import MAX_SLOT
 
@@ -62,10 +62,10 @@ def run(*, file: Path, as_json: bool, port: int | None = None) -> None:
     import uvloop
     from msgspec import structs
 
-    from quorumbook.cluster.service.log_rotation import reopen_on_signal
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.web import server
-    from quorumbook.cluster.web.settings import load_settings
+    from quorumbook.cluster.runtime.service.log_rotation import reopen_on_signal
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.web import server
+    from quorumbook.cluster.services.web.settings import load_settings
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
@@ -88,7 +88,7 @@ def login(*, data: Path, as_json: bool) -> None:
 
     Example: quorumbook web login
     """
-    from quorumbook.cluster.web.administration import operator_address
+    from quorumbook.cluster.services.web.administration import operator_address
 
     with failures_explained(ClientError, ValueError):
         address = operator_address(data)
@@ -140,8 +140,8 @@ def key(
 
     Example: quorumbook web key alice
     """
-    from quorumbook.cluster.web.administration import create_key
-    from quorumbook.cluster.web.serving.operations import Access
+    from quorumbook.cluster.services.web.administration import create_key
+    from quorumbook.cluster.services.web.serving.operations import Access
 
     access = Access.READ if read_only else Access.TRADE
     with failures_explained(ClientError, ValueError):
@@ -167,9 +167,9 @@ def keys(account: str, *, data: Path, as_json: bool) -> None:
 
     Example: quorumbook web keys alice
     """
-    from quorumbook.cluster.web.administration import list_keys, list_logins
-    from quorumbook.cluster.web.login.tables import LOGIN_SECONDS
-    from quorumbook.cluster.web.serving.operations import Access
+    from quorumbook.cluster.services.web.administration import list_keys, list_logins
+    from quorumbook.cluster.services.web.login.tables import LOGIN_SECONDS
+    from quorumbook.cluster.services.web.serving.operations import Access
 
     with failures_explained(ClientError, ValueError):
         try:
@@ -235,7 +235,7 @@ def revoke(
 
     Example: quorumbook web revoke --account alice
     """
-    from quorumbook.cluster.web.administration import revoke_all, revoke_named
+    from quorumbook.cluster.services.web.administration import revoke_all, revoke_named
 
     if [bool(ids), account is not None, is_all].count(True) != 1:
         raise click.UsageError("give one of: the ids of keys or logins, --account, --all")
@@ -266,7 +266,7 @@ def terms(account: str | None, *, data: Path) -> Result:
 
     Example: quorumbook web terms alice
     """
-    from quorumbook.cluster.web.administration import acceptances_of
+    from quorumbook.cluster.services.web.administration import acceptances_of
 
     with failures_explained(ClientError, ValueError):
         wallet = None
@@ -291,7 +291,7 @@ def check_list(file: Path) -> Result:
 
     Example: quorumbook web check-list blocked.csv
     """
-    from quorumbook.cluster.web.admission.block_list import read_entries
+    from quorumbook.cluster.services.web.admission.block_list import read_entries
 
     found = read_entries(file)
     record = {
@@ -331,9 +331,9 @@ def describe(
 
     Example: quorumbook web describe event 1 --category Weather --source "National Weather Service"
     """
-    from quorumbook.cluster.web.administration import describe as write
-    from quorumbook.cluster.web.catalogue import CatalogueError, Kind
-    from quorumbook.cluster.web.installation import find_settings
+    from quorumbook.cluster.services.web.administration import describe as write
+    from quorumbook.cluster.services.web.catalogue import CatalogueError, Kind
+    from quorumbook.cluster.services.web.installation import find_settings
 
     if not is_number(subject) and find_settings(data) and not holds_cluster(data):
         raise click.UsageError(f"give the {kind}'s number, or the cluster's folder as --data")

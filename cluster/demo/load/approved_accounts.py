@@ -14,10 +14,10 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.approvals import DAY_NS
 from quorumbook.client.wallet import KeyRegistry, Wallet
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.settlement.bound_vault import deposit
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.services.settlement.bound_vault import deposit
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.protocol.command_frames import CommandFrames

@@ -12,14 +12,14 @@ from typing import Any, Final
 
 import uvloop
 
-from quorumbook.cluster.deploy.settlement import NONE, SettlementOptions, begin, complete
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.flow import Flow
-from quorumbook.cluster.load.replaying import LoadOptions, ReplayResult, replay_flow
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.flow import Flow
+from quorumbook.cluster.demo.load.replaying import LoadOptions, ReplayResult, replay_flow
+from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions, begin, complete
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, start_node, stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.bound_vault import DEVELOPMENT
 
 MANY_CONNECTIONS: Final = 8
 OPEN_LOOP_RATE: Final = 5_000

@@ -20,8 +20,8 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.session import TradeSession
-from quorumbook.cluster.load.delivery import Delivery
-from quorumbook.cluster.load.ticker import call_every_tick
+from quorumbook.cluster.demo.load.delivery import Delivery
+from quorumbook.cluster.demo.load.ticker import call_every_tick
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.replies import REPLY_SEQUENCE, REPLY_SIZE
 

@@ -10,10 +10,10 @@ from contextlib import suppress
 from statistics import median
 from typing import Final, Literal, NamedTuple
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import signal_node, start_node
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import signal_node, start_node
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 NodeState = Literal["leader", "follower", "joining", "down"]
 _NODES: Final = 3

@@ -17,11 +17,11 @@ from urllib.parse import unquote
 
 import orjson
 
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.load.demo_cluster import DemoCluster
-from quorumbook.cluster.load.simulated_league import SimulatedLeague
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.demo.load.demo_cluster import DemoCluster
+from quorumbook.cluster.demo.load.simulated_league import SimulatedLeague
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 PORT: Final = 99
 """Above the base port."""

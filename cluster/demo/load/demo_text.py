@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from textwrap import wrap
 from typing import Final
 
-from quorumbook.cluster.load.demonstration import DemoReport
-from quorumbook.cluster.load.example_exchange import PageAnswers
-from quorumbook.cluster.output.console import shares, usdc
+from quorumbook.cluster.demo.load.demonstration import DemoReport
+from quorumbook.cluster.demo.load.example_exchange import PageAnswers
+from quorumbook.cluster.runtime.output.console import shares, usdc
 
 _WIDTH: Final = 80
 _DIFFERENCES_MAX: Final = 5

@@ -17,23 +17,23 @@ from typing import TYPE_CHECKING, Any, Final
 import uvloop
 
 from quorumbook.client import Client
-from quorumbook.cluster.deploy.programs import PROGRAMS
-from quorumbook.cluster.deploy.settlement import METRICS_PORT
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.flow import Flow
-from quorumbook.cluster.load.flow_rejections import (
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.flow import Flow
+from quorumbook.cluster.demo.load.flow_rejections import (
     Rejection,
     explain_rejections,
     orders_in_question,
 )
-from quorumbook.cluster.load.replaying import (
+from quorumbook.cluster.demo.load.replaying import (
     LoadOptions,
     ReplayResult,
     operator_session,
     replay_flow,
 )
-from quorumbook.cluster.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS
+from quorumbook.cluster.operations.deploy.settlement import METRICS_PORT
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, PORTS_PER_NODE, Deployment
+from quorumbook.cluster.runtime.local.processes import (
     POLL_SECONDS,
     await_leader,
     await_stopped,
@@ -41,13 +41,13 @@ from quorumbook.cluster.local.processes import (
     signal_node,
     start_node,
 )
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import await_vault
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.bound_vault import await_vault
 from quorumbook.config import Endpoint
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.account_check import Settlement
+    from quorumbook.cluster.services.settlement.account_check import Settlement
     from quorumbook.node.audit.report import AuditReport
 
 ROWS: Final = {"compiled": 1_000_000, "pure": 200_000}
@@ -204,7 +204,7 @@ def run_demo(
     on_event: Callable[[int], None] | None = None,
 ) -> DemoReport:
     """Play `flow` on a running cluster, kill its leader in the middle, and look at everything."""
-    from quorumbook.cluster.settlement.account_check import compare_accounts
+    from quorumbook.cluster.services.settlement.account_check import compare_accounts
     from quorumbook.node.audit.executions import Executions
     from quorumbook.node.audit.verify import verify
 

@@ -21,13 +21,15 @@ from quorumbook import config
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.deploy.claimer import start_claimer
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.deploy.markets import run_markets
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.demo.load.approved_accounts import approve_brokers
+from quorumbook.cluster.demo.load.demo_server import PORT, DemoServer
+from quorumbook.cluster.demo.load.simulated_league import league_settings
+from quorumbook.cluster.demo.load.simulated_traders import SimulatedTraders
+from quorumbook.cluster.operations.deploy.claimer import start_claimer
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.history import start_history
+from quorumbook.cluster.operations.deploy.markets import run_markets
+from quorumbook.cluster.operations.deploy.programs import (
     CHAIN,
     CLAIMER,
     MAKER,
@@ -38,21 +40,23 @@ from quorumbook.cluster.deploy.programs import (
     SETTLER,
     WEB,
 )
-from quorumbook.cluster.deploy.settlement import SettlementOptions
-from quorumbook.cluster.load.approved_accounts import approve_brokers
-from quorumbook.cluster.load.demo_server import PORT, DemoServer
-from quorumbook.cluster.load.simulated_league import league_settings
-from quorumbook.cluster.load.simulated_traders import SimulatedTraders
-from quorumbook.cluster.local.addresses import in_use
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, ensure_key
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.side_processes import SideProcess, require
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT, bound_vault, deposit_lock
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.roles import agree, grant_role, protect_cluster
+from quorumbook.cluster.operations.deploy.settlement import SettlementOptions
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.local.addresses import in_use
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment, ensure_key
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.side_processes import SideProcess, require
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.roles import agree, grant_role, protect_cluster
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.settlement.bound_vault import (
+    DEVELOPMENT,
+    bound_vault,
+    deposit_lock,
+)
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request, Retry
@@ -104,7 +108,7 @@ def example_exchange(
     The simulated traders end with the block. With a `server`, its league is traded and its orders
     are timed. Raises DeploymentError.
     """
-    from quorumbook.cluster.deploy.web import start_web
+    from quorumbook.cluster.operations.deploy.web import start_web
 
     root, vault = deployment.root, bound_vault(deployment.root)
     file = read_markets_file(_with_league(root, server) if server else EXAMPLE)
@@ -149,8 +153,8 @@ def example_exchange(
 @contextmanager
 def strip_on_page(deployment: Deployment, server: DemoServer) -> Iterator[None]:
     """Tell the page where the demo answers. A later `up` in the same folder shows no strip."""
-    from quorumbook.cluster.deploy.web import prepare_web
-    from quorumbook.cluster.web.processes import FILE
+    from quorumbook.cluster.operations.deploy.web import prepare_web
+    from quorumbook.cluster.services.web.processes import FILE
 
     file, line = prepare_web(deployment).folder / FILE, b"demo_port = %d\n" % server.server_port
     replace(file, line + file.read_bytes())
@@ -187,7 +191,7 @@ async def _await_first_match(client: Client) -> None:
 
 def _name_traders(root: Path) -> None:
     """Put the simulated traders on the leaderboard."""
-    from quorumbook.cluster.web.leader_names import write_name
+    from quorumbook.cluster.services.web.leader_names import write_name
 
     with closing(CatalogueAccess(history_address(root))) as database, database.writing() as writing:
         for number, owner in enumerate(_OWNERS, 1):
@@ -228,9 +232,9 @@ async def _repeat(job: _Job, root: Path, file: MarketsFile, accounts: list[int])
 
 def unlist_event(root: Path, event: int) -> None:
     """Take the event of the load test off the page's lists, so that they show only the examples."""
-    from quorumbook.cluster.web.administration import describe
-    from quorumbook.cluster.web.catalogue import Kind
-    from quorumbook.cluster.web.event_index import UNLISTED
+    from quorumbook.cluster.services.web.administration import describe
+    from quorumbook.cluster.services.web.catalogue import Kind
+    from quorumbook.cluster.services.web.event_index import UNLISTED
 
     describe(root, Kind.EVENT, event, {"category": UNLISTED}, None)
 

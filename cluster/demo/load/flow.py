@@ -14,9 +14,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
-from quorumbook.cluster.parsing.typed_names import plain_name
-from quorumbook.cluster.parsing.written_numbers import is_shortened, written_whole_number
+from quorumbook.cluster.runtime.parsing.delimited_text import DelimitedText, DelimitedTextError
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.parsing.written_numbers import is_shortened, written_whole_number
 from quorumbook.config.text_files import TextFileError, decode
 from quorumbook.node.domain.units import MAX_LOTS, MAX_PRICE, MIN_PRICE
 

@@ -7,12 +7,12 @@ subaccounts of its own; to the venue's books they are as many participants as ev
 from collections.abc import Awaitable, Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
-from quorumbook.cluster.load.flow_frames import PARTICIPANTS
+from quorumbook.cluster.demo.load.flow_frames import PARTICIPANTS
 from quorumbook.node.domain import terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.load.bulk_session import BulkSession
+    from quorumbook.cluster.demo.load.bulk_session import BulkSession
 
 FAMILY: Final = 13
 """Accounts of one owner, its own included."""

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from struct import Struct
 from typing import Final
 
-from quorumbook.cluster.load.flow import BUY, PLACE, TAKE, FlowRow
+from quorumbook.cluster.demo.load.flow import BUY, PLACE, TAKE, FlowRow
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -11,7 +11,7 @@ from math import exp, log
 from random import Random
 from typing import Final
 
-from quorumbook.cluster.load.flow import BUY, PLACE, REDUCE, SELL, TAKE, Flow, FlowRow
+from quorumbook.cluster.demo.load.flow import BUY, PLACE, REDUCE, SELL, TAKE, Flow, FlowRow
 from quorumbook.node.domain.units import MAX_PRICE, MIN_PRICE, PRICE_SCALE
 
 TAKE_SHARE: Final = 0.01

@@ -8,8 +8,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple, Protocol
 
-from quorumbook.cluster.load.flow import PLACE, REDUCE, FlowRow
-from quorumbook.cluster.load.flow_frames import participant
+from quorumbook.cluster.demo.load.flow import PLACE, REDUCE, FlowRow
+from quorumbook.cluster.demo.load.flow_frames import participant
 from quorumbook.node.domain.codes import Code
 
 GONE: Final = (

@@ -14,11 +14,11 @@ from typing import Final
 from blake3 import blake3
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import frame_offsets
-from quorumbook.cluster.load.flow import Flow
-from quorumbook.cluster.load.flow_accounts import OWNERS, Deposit, open_families
-from quorumbook.cluster.load.flow_frames import PARTICIPANTS
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import frame_offsets
+from quorumbook.cluster.demo.load.flow import Flow
+from quorumbook.cluster.demo.load.flow_accounts import OWNERS, Deposit, open_families
+from quorumbook.cluster.demo.load.flow_frames import PARTICIPANTS
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE, NAME_SIZE

@@ -15,27 +15,27 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.load.approved_accounts import open_approved_accounts
-from quorumbook.cluster.load.bulk_session import WINDOW, BulkSession
-from quorumbook.cluster.load.delivery import Latencies, latencies
-from quorumbook.cluster.load.flow import Flow, FlowRow
-from quorumbook.cluster.load.flow_accounts import FAMILY, OWNERS
-from quorumbook.cluster.load.flow_frames import FRAME_SIZE, encode, split
-from quorumbook.cluster.load.flow_rejections import Sent
-from quorumbook.cluster.load.flow_setup import (
+from quorumbook.cluster.demo.load.approved_accounts import open_approved_accounts
+from quorumbook.cluster.demo.load.bulk_session import WINDOW, BulkSession
+from quorumbook.cluster.demo.load.delivery import Latencies, latencies
+from quorumbook.cluster.demo.load.flow import Flow, FlowRow
+from quorumbook.cluster.demo.load.flow_accounts import FAMILY, OWNERS
+from quorumbook.cluster.demo.load.flow_frames import FRAME_SIZE, encode, split
+from quorumbook.cluster.demo.load.flow_rejections import Sent
+from quorumbook.cluster.demo.load.flow_setup import (
     DEPOSIT_USDC,
     SESSIONS_PER_KEY,
     FlowSetup,
     grant_brokers,
     prepare_flow,
 )
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.local.status import why_unserved
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.settlement.bound_vault import deposit as deposit_by_vault
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import grant_role, protection_of
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.runtime.local.status import why_unserved
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import grant_role, protection_of
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.settlement.bound_vault import deposit as deposit_by_vault
 from quorumbook.node.domain.terms import NET, Role
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 

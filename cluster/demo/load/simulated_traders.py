@@ -9,11 +9,11 @@ from random import Random
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
 from quorumbook.node.domain.units import PRICE_SCALE
 

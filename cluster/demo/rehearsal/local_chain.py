@@ -4,14 +4,14 @@ import socket
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.deployment import deploy_usdc
-from quorumbook.cluster.chain.vault_interface import Interface
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.deploy.programs import CHAIN
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.rehearsal.processes import QUORUMBOOK, Process
+from quorumbook.cluster.operations.deploy.programs import CHAIN
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.deployment import deploy_usdc
+from quorumbook.cluster.runtime.chain.vault_interface import Interface
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST
 from quorumbook.config import Endpoint
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys

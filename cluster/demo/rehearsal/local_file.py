@@ -9,12 +9,12 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch.checking import of_markets
-from quorumbook.cluster.launch.messages import public_of
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
-from quorumbook.cluster.releases.installed import own_release
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.launch.checking import of_markets
+from quorumbook.cluster.operations.launch.messages import public_of
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
+from quorumbook.cluster.operations.releases.installed import own_release
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.devchain.accounts import CHAIN_ID
 

@@ -9,10 +9,15 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.machines.units import MARKETS_FOLDER, REPORTER, unit_name, unit_text
-from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process
-from quorumbook.cluster.releases.services import program_of
+from quorumbook.cluster.demo.rehearsal.processes import QUORUMBOOK, Process
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.machines.units import (
+    MARKETS_FOLDER,
+    REPORTER,
+    unit_name,
+    unit_text,
+)
+from quorumbook.cluster.operations.releases.services import program_of
 from quorumbook.config.durable_files import write_whole
 
 _SOCKET: Final = "/run/quorumbook-signer/socket"

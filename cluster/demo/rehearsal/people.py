@@ -8,10 +8,10 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import VOTE_COUNTED, DeploymentError
-from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, harmless_variables
+from quorumbook.cluster.demo.rehearsal.processes import QUORUMBOOK, harmless_variables
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import VOTE_COUNTED, DeploymentError
 from quorumbook.config import locked_files
 
 PASSPHRASE: Final = "only a rehearsal"  # noqa: S105 - it protects nothing

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 QUORUMBOOK: Final = (sys.executable, "-P", "-m", "quorumbook.cluster")
 _HARMLESS: Final = ("PATH", "LANG", "LC_ALL", "TERM", "TMPDIR", "PYTHONPATH", "QUORUMBOOK_PURE")

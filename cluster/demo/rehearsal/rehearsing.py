@@ -13,36 +13,40 @@ from typing import Final
 
 from msgspec import structs
 
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.launch import invitations
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.checking import check_new_file
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import GAS_KEY, launch
-from quorumbook.cluster.launch.letters import saved_progress
-from quorumbook.cluster.launch.messages import Agreement, public_of
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import write_files
-from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
-from quorumbook.cluster.launch.upkeep.syncing import sync
-from quorumbook.cluster.launch.waiting import Waits, until_done
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.demo.rehearsal.local_chain import LocalChain
+from quorumbook.cluster.demo.rehearsal.local_file import (
+    local_file,
+    local_hosts,
+    without_placeholders,
+)
+from quorumbook.cluster.demo.rehearsal.local_machine import LocalMachine
+from quorumbook.cluster.demo.rehearsal.people import PASSPHRASE, Participant
+from quorumbook.cluster.demo.rehearsal.processes import without_real_variables
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.launch import invitations
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.checking import check_new_file
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import GAS_KEY, launch
+from quorumbook.cluster.operations.launch.letters import saved_progress
+from quorumbook.cluster.operations.launch.messages import Agreement, public_of
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.safes import write_files
+from quorumbook.cluster.operations.launch.upkeep.delivery import SettingsBucket
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync
+from quorumbook.cluster.operations.launch.waiting import Waits, until_done
+from quorumbook.cluster.operations.public_file.exchange_file import (
     FILE,
     ExchangeFile,
     exchange_text,
     parse_exchange,
 )
-from quorumbook.cluster.public_file.named_files import paths_in
-from quorumbook.cluster.rehearsal.local_chain import LocalChain
-from quorumbook.cluster.rehearsal.local_file import local_file, local_hosts, without_placeholders
-from quorumbook.cluster.rehearsal.local_machine import LocalMachine
-from quorumbook.cluster.rehearsal.people import PASSPHRASE, Participant
-from quorumbook.cluster.rehearsal.processes import without_real_variables
-from quorumbook.cluster.releases.services import why_unready
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.operations.public_file.named_files import paths_in
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.secret_files import create
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.config import Endpoint, locked_files
 from quorumbook.config.outgoing.blocking import fetch_internal
 from quorumbook.config.text_files import read_text

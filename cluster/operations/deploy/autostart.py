@@ -16,9 +16,9 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final, Literal
 
-from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
-from quorumbook.cluster.local.programs import Program
-from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError, signal_lock_holder
+from quorumbook.cluster.runtime.local.programs import Program
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace, sync_folder
 from quorumbook.node.folder_owner import acting_as, other_owner
 from quorumbook.node.passing_errors import WAIT_VARIABLE
 from quorumbook.node.watchdog import ALIVE_VARIABLE

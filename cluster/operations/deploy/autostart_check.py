@@ -9,18 +9,23 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.deploy import upgrade_record
-from quorumbook.cluster.deploy.autostart import autostart_state, checking
-from quorumbook.cluster.deploy.programs import NODE, kind_of
-from quorumbook.cluster.deploy.starter import program_states
-from quorumbook.cluster.local import side_processes
-from quorumbook.cluster.local.changed_code import require_built
-from quorumbook.cluster.local.deployment import Deployment, Plan, open_deployment, open_to_stop
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.process_table import lock_holder, signal_lock_holder
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.operations.deploy import upgrade_record
+from quorumbook.cluster.operations.deploy.autostart import autostart_state, checking
+from quorumbook.cluster.operations.deploy.programs import NODE, kind_of
+from quorumbook.cluster.operations.deploy.starter import program_states
+from quorumbook.cluster.runtime.local import side_processes
+from quorumbook.cluster.runtime.local.changed_code import require_built
+from quorumbook.cluster.runtime.local.deployment import (
+    Deployment,
+    Plan,
+    open_deployment,
+    open_to_stop,
+)
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.process_table import lock_holder, signal_lock_holder
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.node.watchdog import ALIVE_FILE, REPORT_SECONDS, silent_seconds
 
 _LAST_BYTES: Final = 1 << 16
@@ -116,8 +121,8 @@ def _stopped_programs(root: Path) -> list[str]:
 
 def _start(deployment: Deployment, left: list[int]) -> None:
     # These take a second to import, and most checks start nothing.
-    from quorumbook.cluster.deploy.description import Description
-    from quorumbook.cluster.deploy.starting import start_exchange
+    from quorumbook.cluster.operations.deploy.description import Description
+    from quorumbook.cluster.operations.deploy.starting import start_exchange
 
     plan = Plan(len(deployment.members), deployment.base_port, "default")
     description = Description(plan, imports_edits=False)

@@ -11,8 +11,8 @@ import subprocess
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.autostart import FOLDER, UNITS, unit_of
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.autostart import FOLDER, UNITS, unit_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 CHECK_SECONDS: Final = 20
 _SERVICE: Final = """\

@@ -6,15 +6,15 @@ DATA/backup.key  signs the backups
 
 from pathlib import Path
 
-from quorumbook.cluster.backups.backup_key import FILE, BackupKey, key_in, write_key
-from quorumbook.cluster.deploy.programs import BACKUP
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.deploy.wanted import read_wanted, want
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.backup_progress import FOLDER
+from quorumbook.cluster.operations.deploy.programs import BACKUP
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.operations.deploy.wanted import read_wanted, want
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.backup_progress import FOLDER
+from quorumbook.cluster.services.backups.backup_key import FILE, BackupKey, key_in, write_key
 
 
 def choose_store(root: Path, store: str) -> None:

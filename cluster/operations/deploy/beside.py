@@ -6,23 +6,33 @@ from dataclasses import dataclass, field
 from importlib import import_module
 from typing import Self
 
-from quorumbook.cluster.deploy.backups import choose_store
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.history import choose_database, has_history, require_database
-from quorumbook.cluster.deploy.markets import run_markets
-from quorumbook.cluster.deploy.play import prepare_play, terms_lines
-from quorumbook.cluster.deploy.programs import GRANTER, PROGRAMS, RECORDER, WEB, ProgramKind
-from quorumbook.cluster.deploy.settlement import settlement_names
-from quorumbook.cluster.deploy.site import read_site_files
-from quorumbook.cluster.deploy.starter import NotStartedError, await_programs
-from quorumbook.cluster.deploy.wanted import FILE, read_wanted
-from quorumbook.cluster.deploy.web import choose_processes, choose_site, choose_url
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.output.console import CURRENCY_FILE, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.roles import protect_cluster
+from quorumbook.cluster.operations.deploy.backups import choose_store
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.history import (
+    choose_database,
+    has_history,
+    require_database,
+)
+from quorumbook.cluster.operations.deploy.markets import run_markets
+from quorumbook.cluster.operations.deploy.play import prepare_play, terms_lines
+from quorumbook.cluster.operations.deploy.programs import (
+    GRANTER,
+    PROGRAMS,
+    RECORDER,
+    WEB,
+    ProgramKind,
+)
+from quorumbook.cluster.operations.deploy.settlement import settlement_names
+from quorumbook.cluster.operations.deploy.site import read_site_files
+from quorumbook.cluster.operations.deploy.starter import NotStartedError, await_programs
+from quorumbook.cluster.operations.deploy.wanted import FILE, read_wanted
+from quorumbook.cluster.operations.deploy.web import choose_processes, choose_site, choose_url
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 
 
 @dataclass(slots=True)

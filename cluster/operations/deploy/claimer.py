@@ -8,15 +8,15 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import CLAIMER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.deploy.wanted import read_wanted
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.process_table import listening_addresses
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
+from quorumbook.cluster.operations.deploy.programs import CLAIMER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.process_table import listening_addresses
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.local.status import TIMEOUT_SECONDS
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.bound_vault import BoundVault, bound_vault
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 LEAST: Final = "1"
@@ -54,7 +54,7 @@ def claims_left(process: int | None) -> int | None:
 
 def start_claimer(deployment: Deployment) -> None:
     """Start a claimer, unless it runs. Raises DeploymentError."""
-    from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import make_key, read_key
 
     root, vault = deployment.root, bound_vault(deployment.root)
     if vault is None:
@@ -72,7 +72,7 @@ def start_claimer(deployment: Deployment) -> None:
 
 
 def _give_ether(vault: BoundVault, key: bytes) -> None:
-    from quorumbook.cluster.chain.vault_wallet import opened
+    from quorumbook.cluster.runtime.chain.vault_wallet import opened
     from quorumbook.contracts.deploy import FAILURES
 
     try:

@@ -4,13 +4,13 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Self
 
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.programs import CLAIMER, PAYER, RECORDER, WEB, ProgramKind
-from quorumbook.cluster.deploy.settlement import NONE, SettlementOptions
-from quorumbook.cluster.local.deployment import Plan
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import DEVELOPMENT
-from quorumbook.cluster.venue.roles import RULES
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.programs import CLAIMER, PAYER, RECORDER, WEB, ProgramKind
+from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
+from quorumbook.cluster.runtime.local.deployment import Plan
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import RULES
+from quorumbook.cluster.services.settlement.bound_vault import DEVELOPMENT
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.signing import SIGNING_RULES
 

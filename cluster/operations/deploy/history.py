@@ -26,17 +26,17 @@ from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, h
 from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.timing import ClientTiming
-from quorumbook.cluster.deploy.programs import RECORDER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.deploy.wanted import read_wanted
-from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import grant_role, has_rules
+from quorumbook.cluster.operations.deploy.programs import RECORDER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key, open_deployment
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import grant_role, has_rules
 from quorumbook.node.domain.terms import Role
 
 KEY: Final = "history"
@@ -73,7 +73,7 @@ def require_database(deployment: Deployment, address: str = "") -> None:
 
     A server that does not answer is no obstacle: the recorder waits for it.
     """
-    from quorumbook.cluster.history.binding import prepare
+    from quorumbook.cluster.services.history.binding import prepare
 
     try:
         with closing(open_database(address or history_address(deployment.root))) as database:
@@ -106,8 +106,8 @@ def start_history(deployment: Deployment, address: str = "") -> None:
 
 def _warn_unless_recordable(root: Path) -> None:
     """Compare the history with the log now, so that no query answers from one that was lost."""
-    from quorumbook.cluster.history.binding import bind, prepare
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.history.binding import bind, prepare
 
     try:
         with closing(open_database(history_address(root))) as database:
@@ -133,7 +133,7 @@ def open_history(root: Path) -> History:
 
 
 def _compare_with_log(root: Path) -> None:
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.source import find_source
 
     with closing(open_database(history_address(root), create=False)) as database:
         mark = read_mark(database)

@@ -3,10 +3,10 @@
 from enum import StrEnum
 from typing import NamedTuple
 
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.markets.source import DEVELOPMENT_CHAINS
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.play_money import currency_in
+from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.play_money import currency_in
+from quorumbook.cluster.services.markets.source import DEVELOPMENT_CHAINS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
 

@@ -9,22 +9,22 @@ from pathlib import Path
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.deploy.programs import MAKER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import Cash, cash_needed
-from quorumbook.cluster.markets.maker.house.cash import moved_cash
-from quorumbook.cluster.markets.maker.wallet import maker_address, wallet_file
-from quorumbook.cluster.output.console import currency_in, usdc
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.deposits import credit, open_account
-from quorumbook.cluster.venue.maker_votes import OLD_RULES, RULES, HouseVote, missing_votes
-from quorumbook.cluster.venue.roles import agree
+from quorumbook.cluster.operations.deploy.history import start_history
+from quorumbook.cluster.operations.deploy.programs import MAKER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
+from quorumbook.cluster.runtime.output.console import currency_in, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.deposits import credit, open_account
+from quorumbook.cluster.runtime.venue.maker_votes import OLD_RULES, RULES, HouseVote, missing_votes
+from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.funding import Cash, cash_needed
+from quorumbook.cluster.services.markets.maker.house.cash import moved_cash
+from quorumbook.cluster.services.markets.maker.wallet import maker_address, wallet_file
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.domain.limits import Limit
 

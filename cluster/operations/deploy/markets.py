@@ -12,52 +12,57 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.maker import check_house, is_topped_up, maker_cash, start_maker
-from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS, OF_MARKETS, SCHEDULER
-from quorumbook.cluster.deploy.resolvers import start_resolvers
-from quorumbook.cluster.deploy.starter import (
+from quorumbook.cluster.operations.deploy.maker import (
+    check_house,
+    is_topped_up,
+    maker_cash,
+    start_maker,
+)
+from quorumbook.cluster.operations.deploy.programs import MARKETS_FOLDERS, OF_MARKETS, SCHEDULER
+from quorumbook.cluster.operations.deploy.resolvers import start_resolvers
+from quorumbook.cluster.operations.deploy.starter import (
     NotStartedError,
     ProgramState,
     await_programs,
     start_program,
     state_of,
 )
-from quorumbook.cluster.deploy.wanted import forget
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.operations.deploy.wanted import forget
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.side_processes import (
     found,
     lock_file,
     stop_side_processes,
 )
-from quorumbook.cluster.markets.accepted import (
+from quorumbook.cluster.runtime.output.console import currency_in, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.roles import grant_role, require_rules
+from quorumbook.cluster.services.markets.accepted import (
     accepted_file,
     keep_copy,
     note_refusal,
     with_removed_rows,
 )
-from quorumbook.cluster.markets.edited_rows import removed_rows
-from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.markets.importing import plan_import, run_import
-from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed, shortage
-from quorumbook.cluster.markets.model import EventPlan, MarketsFileError
-from quorumbook.cluster.markets.programs import (
+from quorumbook.cluster.services.markets.edited_rows import removed_rows
+from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.importing import plan_import, run_import
+from quorumbook.cluster.services.markets.maker.funding import NO_ACCOUNT, cash_needed, shortage
+from quorumbook.cluster.services.markets.model import EventPlan, MarketsFileError
+from quorumbook.cluster.services.markets.programs import (
     CREATOR,
     RECORD,
     is_remembered,
     record_of,
     remembered_file,
 )
-from quorumbook.cluster.markets.resolvers.sources import check_readable
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.markets.unserved_markets import shut_unserved
-from quorumbook.cluster.output.console import currency_in, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.roles import grant_role, require_rules
+from quorumbook.cluster.services.markets.resolvers.sources import check_readable
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.markets.unserved_markets import shut_unserved
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.node.domain.terms import Role
 
 _START_SECONDS: Final = 30.0

@@ -6,18 +6,18 @@ DATA/payer/   wallet.key, or with play money an operator's payer.key, and the pr
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.play import currency_of
-from quorumbook.cluster.deploy.programs import PAYER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import (
+from quorumbook.cluster.operations.deploy.play import currency_of
+from quorumbook.cluster.operations.deploy.programs import PAYER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.settlement.bound_vault import (
     BoundVault,
     bound_vault,
     chain_failures_explained,
 )
-from quorumbook.cluster.venue.roles import grant_role
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
@@ -41,7 +41,7 @@ def maker_file(root: Path) -> Path:
 
 def start_payer(deployment: Deployment) -> None:
     """Start the payer, unless it runs. Somebody must lead. Raises DeploymentError."""
-    from quorumbook.cluster.settlement.signers.key_signers import make_key, read_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import make_key, read_key
 
     root, vault = deployment.root, bound_vault(deployment.root)
     if vault is None and not currency_of(root):
@@ -59,8 +59,8 @@ def start_payer(deployment: Deployment) -> None:
 
 def _give_test_money(vault: BoundVault, key: bytes) -> None:
     from quorumbook.client.commands.depositing import Call
-    from quorumbook.cluster.chain.relaying import usdc_interface
-    from quorumbook.cluster.chain.vault_wallet import opened
+    from quorumbook.cluster.runtime.chain.relaying import usdc_interface
+    from quorumbook.cluster.runtime.chain.vault_wallet import opened
 
     with chain_failures_explained(), opened(vault.url, vault.vault, key) as own:  # It gets ETH.
         mint = usdc_interface().call("mint", own.address, _DEVELOPMENT_USDC)

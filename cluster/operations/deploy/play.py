@@ -9,18 +9,18 @@ from pathlib import Path
 
 from quorumbook.client.history.database import DatabaseError, Transaction, open_database
 from quorumbook.client.history.location import FOLDER, history_address
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.play_tables import PlaySettings
-from quorumbook.cluster.deploy.programs import GRANTER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.console import CURRENCY_FILE, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.play_money import mark, play_currency
-from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.cluster.operations.deploy.programs import GRANTER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.play_tables import PlaySettings
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.play_money import mark, play_currency
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.node.domain.terms import Role
 
 

@@ -1,14 +1,14 @@
 """The table of all long-running programs.
 
 `up`, `status`, `doctor`, `upgrade` and `create` read it. After a change, write the units,
-Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.machines
+Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.operations.machines
 """
 
 import re
 from dataclasses import dataclass
 from typing import Final
 
-from quorumbook.cluster.local.deployment import PORTS_PER_NODE, SETTLER_PORT
+from quorumbook.cluster.runtime.local.deployment import PORTS_PER_NODE, SETTLER_PORT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,16 +6,16 @@ DATA/keys/         resolver-N.key
 
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import RESOLVER
-from quorumbook.cluster.deploy.starter import start_program
-from quorumbook.cluster.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.sources import check_readable, source_tables
-from quorumbook.cluster.markets.source import require_test_money
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.cluster.operations.deploy.programs import RESOLVER
+from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.sources import check_readable, source_tables
+from quorumbook.cluster.services.markets.source import require_test_money
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
 

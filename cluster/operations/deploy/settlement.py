@@ -13,37 +13,40 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.deploy.kinds import require_development_chain
-from quorumbook.cluster.deploy.programs import CHAIN, SETTLER
-from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
-from quorumbook.cluster.deploy.settler_nodes import follow_nodes, settler_numbers
-from quorumbook.cluster.deploy.starter import (
+from quorumbook.cluster.operations.deploy.kinds import require_development_chain
+from quorumbook.cluster.operations.deploy.programs import CHAIN, SETTLER
+from quorumbook.cluster.operations.deploy.settings_text import settings_text, settler_values
+from quorumbook.cluster.operations.deploy.settler_nodes import follow_nodes, settler_numbers
+from quorumbook.cluster.operations.deploy.starter import (
     NotStartedError,
     await_programs,
     side_process,
     start_program,
 )
-from quorumbook.cluster.deploy.wanted import want
-from quorumbook.cluster.local.addresses import in_use, is_free
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.operations.deploy.wanted import want
+from quorumbook.cluster.runtime.local.addresses import in_use, is_free
+from quorumbook.cluster.runtime.local.deployment import (
     LOCAL_HOST,
     PORTS_PER_NODE,
     Deployment,
     ensure_key,
 )
-from quorumbook.cluster.local.processes import POLL_SECONDS, PROGRESS_SECONDS
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.runtime.local.processes import POLL_SECONDS, PROGRESS_SECONDS
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     require,
     running,
     start,
     stop_side_processes,
 )
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement import development_vault
-from quorumbook.cluster.settlement.bound_vault import (
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.play_money import require_no_play_money
+from quorumbook.cluster.runtime.venue.roles import RULES
+from quorumbook.cluster.services.settlement import development_vault
+from quorumbook.cluster.services.settlement.bound_vault import (
     DEVELOPMENT,
     BoundVault,
     bound_vault,
@@ -51,9 +54,6 @@ from quorumbook.cluster.settlement.bound_vault import (
     settlers_providers,
     vault_file,
 )
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.play_money import require_no_play_money
-from quorumbook.cluster.venue.roles import RULES
 from quorumbook.config import Endpoint, fast_deposits
 from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.config.settler import EVERY_MS
@@ -225,7 +225,7 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
             print_lines(f"the chain has been loading its blocks for {said - began:.0f} s", err=True)
         time.sleep(POLL_SECONDS)
     if kind == ANVIL:
-        from quorumbook.cluster.chain import wallet
+        from quorumbook.cluster.runtime.chain import wallet
 
         with chain_failures_explained():
             wallet.make_final(_chain_url(deployment))
@@ -233,7 +233,11 @@ def _await_chain(deployment: Deployment, kind: str) -> None:
 
 def _found(deployment: Deployment, kind: str, wish: SettlementOptions) -> BoundVault:
     """Deploy to the development chain, for replicas whose keys are created here."""
-    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import (
+        KeySigner,
+        make_key,
+        read_key,
+    )
     from quorumbook.contracts.deploy import newest_code
     from quorumbook.contracts.devchain.accounts import CHAIN_ID
 
@@ -300,7 +304,7 @@ def _vault_address(wish: SettlementOptions) -> str:
 
 def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     """Look at a vault that was deployed before, and note where the replicas' keys are."""
-    from quorumbook.cluster.chain import wallet
+    from quorumbook.cluster.runtime.chain import wallet
 
     with chain_failures_explained():
         chain_id, fee_owner, (version, revision) = wallet.look_at_vault(wish.chain, wish.vault)
@@ -329,7 +333,7 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
 
 def _check_providers(providers: str, *, is_new: bool) -> None:
     """Name the providers that lack something. An exchange that has money starts all the same."""
-    from quorumbook.cluster.chain.lookups import provider_needs
+    from quorumbook.cluster.runtime.chain.lookups import provider_needs
 
     urls = provider_urls(providers)
     lacking = provider_needs.shortcomings(urls)

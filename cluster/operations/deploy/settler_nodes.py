@@ -8,10 +8,14 @@ from collections import Counter
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.programs import running_program
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.side_processes import lock_file, start_again, stop_side_processes
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.programs import running_program
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.side_processes import (
+    lock_file,
+    start_again,
+    stop_side_processes,
+)
 
 _NODE: Final = re.compile(r'^node = "\.\./node-(\d+)/node\.toml"$', re.MULTILINE)
 

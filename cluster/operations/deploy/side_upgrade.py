@@ -9,15 +9,15 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS, WEB
-from quorumbook.cluster.deploy.starter import START_SECONDS_MAX, state_of
-from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
-from quorumbook.cluster.local.changed_code import started_before
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.process_table import UnseenProcessError, tcp_ports
-from quorumbook.cluster.local.processes import POLL_SECONDS
-from quorumbook.cluster.local.programs import Program, running_program
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.operations.deploy.programs import CHAIN, MARKETS_FOLDERS, OTHER_FOLDERS, WEB
+from quorumbook.cluster.operations.deploy.starter import START_SECONDS_MAX, state_of
+from quorumbook.cluster.operations.deploy.upgrade_record import Earlier, UpgradeRecord
+from quorumbook.cluster.runtime.local.changed_code import started_before
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError, tcp_ports
+from quorumbook.cluster.runtime.local.processes import POLL_SECONDS
+from quorumbook.cluster.runtime.local.programs import Program, running_program
+from quorumbook.cluster.runtime.local.side_processes import (
     SETTLEMENT,
     SideProcess,
     found,
@@ -27,8 +27,8 @@ from quorumbook.cluster.local.side_processes import (
     start_again,
     stop_side_processes,
 )
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.service.probe import OK
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.service.probe import OK
 
 _OTHER_WEB_SECONDS: Final = 60.0
 

@@ -8,11 +8,11 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.deploy.settings_text import toml_lines
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.site.appearance import Appearance
-from quorumbook.cluster.web.site.settings import FILES, load_site
+from quorumbook.cluster.operations.deploy.settings_text import toml_lines
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.web.site.appearance import Appearance
+from quorumbook.cluster.services.web.site.settings import FILES, load_site
 from quorumbook.config.loading import read
 
 _FOLDER: Final = "site"

@@ -5,11 +5,21 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.deploy.programs import PROGRAMS, RECORDER, SETTLER, ProgramKind, kind_of
-from quorumbook.cluster.deploy.wanted import FILE, read_wanted, want
-from quorumbook.cluster.local.deployment import LOCAL_HOST, Deployment, open_deployment
-from quorumbook.cluster.local.process_table import listening_addresses, lock_owner, tcp_ports
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.operations.deploy.programs import (
+    PROGRAMS,
+    RECORDER,
+    SETTLER,
+    ProgramKind,
+    kind_of,
+)
+from quorumbook.cluster.operations.deploy.wanted import FILE, read_wanted, want
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment, open_deployment
+from quorumbook.cluster.runtime.local.process_table import (
+    listening_addresses,
+    lock_owner,
+    tcp_ports,
+)
+from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     found,
     lock_file,
@@ -17,9 +27,9 @@ from quorumbook.cluster.local.side_processes import (
     running,
     start,
 )
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.service.probe import NO_ANSWER, OK, STOPPED, UNKNOWN, ask_health
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, OK, STOPPED, UNKNOWN, ask_health
 from quorumbook.config import Endpoint
 
 START_SECONDS_MAX: Final = 180.0

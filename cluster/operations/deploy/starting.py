@@ -5,47 +5,47 @@ from pathlib import Path
 from typing import NamedTuple
 
 from quorumbook.client.history.location import FOLDER, history_address
-from quorumbook.cluster.deploy.beside import Beside
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind, Traits, traits_of
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.operations.deploy.beside import Beside
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind, Traits, traits_of
+from quorumbook.cluster.operations.deploy.programs import (
     BACKUP,
     SETTLER,
 )
-from quorumbook.cluster.deploy.settlement import (
+from quorumbook.cluster.operations.deploy.settlement import (
     begin,
     complete,
     discard_unbound,
     settlement_folders,
 )
-from quorumbook.cluster.local.addresses import addresses_in_use
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.runtime.local.addresses import addresses_in_use
+from quorumbook.cluster.runtime.local.deployment import (
     Deployment,
     create_deployment,
     holds_cluster,
     open_deployment,
     remove_deployment,
 )
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.placement import machines_of
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.placement import machines_of
+from quorumbook.cluster.runtime.local.processes import (
     await_leader,
     start_nodes,
     stop_all,
     stop_nodes,
     undisturbed,
 )
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.runtime.local.side_processes import (
     found,
     import_ahead,
     sharing_imports,
     stop_side_processes,
 )
-from quorumbook.cluster.local.status import NodeStatus, fetch_status
-from quorumbook.cluster.local.unreadable_nodes import warn_unreadable
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.runtime.local.status import NodeStatus, fetch_status
+from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 
 
 class Started(NamedTuple):

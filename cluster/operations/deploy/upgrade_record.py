@@ -11,9 +11,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.programs import Program, Running
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.programs import Program, Running
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 FOLDER: Final = "upgrade"
 

@@ -11,17 +11,17 @@ from typing import Final
 
 from msgspec import structs
 
-from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
-from quorumbook.cluster.deploy.upgrade_record import Earlier, UpgradeRecord
-from quorumbook.cluster.local.changed_code import started_before
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.process_table import UnseenProcessError
-from quorumbook.cluster.local.processes import last_error_line, start_node, stop_nodes
-from quorumbook.cluster.local.programs import Program, Running, running_program
-from quorumbook.cluster.local.same_state import NodeFailedError, await_same_state
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.venue.trading_rules import rules_in_force
+from quorumbook.cluster.operations.deploy.side_upgrade import SideUpgrade
+from quorumbook.cluster.operations.deploy.upgrade_record import Earlier, UpgradeRecord
+from quorumbook.cluster.runtime.local.changed_code import started_before
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError
+from quorumbook.cluster.runtime.local.processes import last_error_line, start_node, stop_nodes
+from quorumbook.cluster.runtime.local.programs import Program, Running, running_program
+from quorumbook.cluster.runtime.local.same_state import NodeFailedError, await_same_state
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force
 
 _FIRST_RULES: Final = 1
 

@@ -9,9 +9,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS, ProgramKind
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 FILE: Final = "programs.json"
 _changing: Final = threading.Lock()

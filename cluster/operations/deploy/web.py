@@ -11,36 +11,36 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.deploy.claimer import claimed_from
-from quorumbook.cluster.deploy.programs import CLAIMER, WEB
-from quorumbook.cluster.deploy.settings_text import settings_text, toml_lines
-from quorumbook.cluster.deploy.site import keep_site
-from quorumbook.cluster.deploy.starter import await_programs, side_process
-from quorumbook.cluster.deploy.wanted import read_wanted, want, want_web_processes
-from quorumbook.cluster.local.addresses import in_use
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.operations.deploy.claimer import claimed_from
+from quorumbook.cluster.operations.deploy.programs import CLAIMER, WEB
+from quorumbook.cluster.operations.deploy.settings_text import settings_text, toml_lines
+from quorumbook.cluster.operations.deploy.site import keep_site
+from quorumbook.cluster.operations.deploy.starter import await_programs, side_process
+from quorumbook.cluster.operations.deploy.wanted import read_wanted, want, want_web_processes
+from quorumbook.cluster.runtime.local.addresses import in_use
+from quorumbook.cluster.runtime.local.deployment import (
     LOCAL_HOST,
     Deployment,
     ensure_key,
     read_key,
 )
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     lock_file,
     running,
     start,
     stop_side_processes,
 )
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import grant_role
-from quorumbook.cluster.web.installation import find_settings
-from quorumbook.cluster.web.installation import server_key_file as server_key_file  # noqa: PLC0414 - a released name
-from quorumbook.cluster.web.node_addresses import write_node_addresses
-from quorumbook.cluster.web.processes import FILE
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.web.installation import find_settings
+from quorumbook.cluster.services.web.installation import server_key_file as server_key_file  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.web.node_addresses import write_node_addresses
+from quorumbook.cluster.services.web.processes import FILE
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.node.domain.terms import Role
 
 _FOLDER: Final = "web-1"

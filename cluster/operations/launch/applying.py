@@ -11,31 +11,27 @@ from typing import Final
 from msgspec import to_builtins
 
 from quorumbook.client import Client
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import operator_folder, review, signed_settings, undoing
-from quorumbook.cluster.launch.changes import additions, planning
-from quorumbook.cluster.launch.changes.wishes import MISSED
-from quorumbook.cluster.launch.checking import offers_legs
-from quorumbook.cluster.launch.limit_votes import cast_votes, votes_for_change
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.proposing import bucket_access
-from quorumbook.cluster.launch.quoting import quoted, short_errors
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_files
-from quorumbook.cluster.launch.settings import limits_of
-from quorumbook.cluster.launch.signed_settings import (
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch import operator_folder, review, signed_settings, undoing
+from quorumbook.cluster.operations.launch.changes import additions, planning
+from quorumbook.cluster.operations.launch.changes.wishes import MISSED
+from quorumbook.cluster.operations.launch.checking import offers_legs
+from quorumbook.cluster.operations.launch.limit_votes import cast_votes, votes_for_change
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.proposing import bucket_access
+from quorumbook.cluster.operations.launch.quoting import quoted, short_errors
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_files
+from quorumbook.cluster.operations.launch.settings import limits_of
+from quorumbook.cluster.operations.launch.signed_settings import (
     ChangeStatement,
     Settings,
     SignedSettings,
     version_of,
 )
-from quorumbook.cluster.launch.upkeep import catching_up, delivery
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.public_file import file_checks, named_files
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.launch.upkeep import catching_up, delivery
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file import file_checks, named_files
+from quorumbook.cluster.operations.public_file.exchange_file import (
     ExchangeFile,
     located,
     merged_text,
@@ -43,9 +39,13 @@ from quorumbook.cluster.public_file.exchange_file import (
     parse_exchange,
     with_settings,
 )
-from quorumbook.cluster.releases.quorum import refresh_quorum
-from quorumbook.cluster.venue import clients
-from quorumbook.cluster.venue.maker_votes import missing_votes
+from quorumbook.cluster.operations.releases.quorum import refresh_quorum
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.runtime.venue.maker_votes import missing_votes
+from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 

@@ -4,23 +4,40 @@ from typing import Final
 
 from msgspec import Struct
 
-from quorumbook.cluster.launch import messages, operator_folder, review, signed_settings
-from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
-from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Proposal, Purpose, Secrets
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.proposing import ask_for_bucket_key
-from quorumbook.cluster.launch.quoting import short_errors, shortened
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import markets_of, needs_of
-from quorumbook.cluster.launch.signed_settings import version_of
-from quorumbook.cluster.launch.upkeep.catching_up import with_newest
-from quorumbook.cluster.launch.vault import VaultWork
-from quorumbook.cluster.launch.voting import Voting
-from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, reworded, until_done
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.public_file.exchange_file import merged_text
+from quorumbook.cluster.operations.launch import messages, operator_folder, review, signed_settings
+from quorumbook.cluster.operations.launch.guest import ALL_KEYS, Guest
+from quorumbook.cluster.operations.launch.key_lists import (
+    check_keys,
+    compare_fingerprint,
+    note_old_keys,
+)
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Answer,
+    Letter,
+    Proposal,
+    Purpose,
+    Secrets,
+)
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.proposing import ask_for_bucket_key
+from quorumbook.cluster.operations.launch.quoting import short_errors, shortened
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.settings import markets_of, needs_of
+from quorumbook.cluster.operations.launch.signed_settings import version_of
+from quorumbook.cluster.operations.launch.upkeep.catching_up import with_newest
+from quorumbook.cluster.operations.launch.vault import VaultWork
+from quorumbook.cluster.operations.launch.voting import Voting
+from quorumbook.cluster.operations.launch.waiting import (
+    RefusedError,
+    Waits,
+    retried,
+    reworded,
+    until_done,
+)
+from quorumbook.cluster.operations.public_file.exchange_file import merged_text
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 _FILE: Final = "approval.json"
 _UNDONE: Final = (

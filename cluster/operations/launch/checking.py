@@ -4,12 +4,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.proposing import markets_beside
-from quorumbook.cluster.launch.settings import markets_of
-from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.proposing import markets_beside
+from quorumbook.cluster.operations.launch.settings import markets_of
+from quorumbook.cluster.operations.public_file.exchange_file import (
     DEVELOPMENT_CHAINS,
     ExchangeFile,
     Mistake,
@@ -17,9 +15,14 @@ from quorumbook.cluster.public_file.exchange_file import (
     mistakes_error,
     parse_exchange,
 )
-from quorumbook.cluster.public_file.file_checks import errors_of, warnings_of
-from quorumbook.cluster.public_file.named_files import mistakes_in_files, read_named_files
-from quorumbook.cluster.venue.real_markets import NEEDS_CLOSING
+from quorumbook.cluster.operations.public_file.file_checks import errors_of, warnings_of
+from quorumbook.cluster.operations.public_file.named_files import (
+    mistakes_in_files,
+    read_named_files,
+)
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.venue.real_markets import NEEDS_CLOSING
+from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
 from quorumbook.config.text_files import TextFileError, parse_toml
 
 

@@ -5,9 +5,15 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch.invitations import parse_invitation
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose, digest_of
-from quorumbook.cluster.launch.waiting import FixedTextError, Waits, retried
+from quorumbook.cluster.operations.launch.invitations import parse_invitation
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Answer,
+    Letter,
+    Purpose,
+    digest_of,
+)
+from quorumbook.cluster.operations.launch.waiting import FixedTextError, Waits, retried
 
 ALL_KEYS: Final = "all machines to join; the first operator's `launch` names the missing ones"
 

@@ -5,26 +5,35 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from quorumbook.cluster.backups.backup_key import parse_key
-from quorumbook.cluster.launch.machine import HOST, Machine
-from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, Secrets, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, write_files
-from quorumbook.cluster.launch.settings import Local, bucket_variables, scratch_in, write_folders
-from quorumbook.cluster.launch.upkeep import configuring
-from quorumbook.cluster.launch.upkeep.dumps import load_folder
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local import spare_certificates
-from quorumbook.cluster.local.deployment import CLUSTER_KEY
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, make_own_keys, read_own_keys
-from quorumbook.cluster.releases.quorum import store_quorum
+from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.machine_keys import key_text, require_no_other_signer
+from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement, Secrets, encode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, write_files
+from quorumbook.cluster.operations.launch.settings import (
+    Local,
+    bucket_variables,
+    scratch_in,
+    write_folders,
+)
+from quorumbook.cluster.operations.launch.upkeep import configuring
+from quorumbook.cluster.operations.launch.upkeep.dumps import load_folder
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.own_keys import (
+    DATABASE_LOGIN,
+    make_own_keys,
+    read_own_keys,
+)
+from quorumbook.cluster.operations.releases.quorum import store_quorum
+from quorumbook.cluster.runtime.local import spare_certificates
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.backups.backup_key import parse_key
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.store import Store
+    from quorumbook.cluster.services.backups.store import Store
 
 
 def replicas_of(agreement: Agreement) -> bytes:
@@ -87,7 +96,7 @@ class Installation:
         if proposal.only_hosts:
             replace(node / replica_keys.FILE, replicas_of(self.agreement))
         elif proposal.restore:
-            from quorumbook.cluster.launch.restored_data import restore_node
+            from quorumbook.cluster.operations.launch.restored_data import restore_node
 
             folder, quorum = self.machine.progress, proposal.quorum
             restore_node(self._backups(), proposal.restore, node, folder, self.person, quorum)
@@ -105,19 +114,19 @@ class Installation:
         machine, proposal = self.machine, self.agreement.proposal
         point, is_loading = proposal.restore.point if proposal.restore else None, False
         if has_history and dump_key and not proposal.is_new:
-            from quorumbook.cluster.launch.upkeep.history_load import Load, plan_load
+            from quorumbook.cluster.operations.launch.upkeep.history_load import Load, plan_load
 
             # First, or a web process would take the empty database for one without a history.
             is_loading = plan_load(
                 machine, Load(*self._old_backups(), dump_key, point), self.person
             )
         elif load_folder(machine).exists():  # An interrupted `join` without --no-history.
-            from quorumbook.cluster.launch.upkeep.history_load import give_up
+            from quorumbook.cluster.operations.launch.upkeep.history_load import give_up
 
             self.person.warn(give_up(machine))
         machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
         if not proposal.is_new:
-            from quorumbook.cluster.launch.restored_data import (
+            from quorumbook.cluster.operations.launch.restored_data import (
                 require_history_after,
                 restore_database,
             )
@@ -130,7 +139,7 @@ class Installation:
             restore_database(self._backups(), point, *places, self.person, has_history=has_history)
 
     def _backups(self) -> "Store":
-        from quorumbook.cluster.launch.restored_data import open_backups
+        from quorumbook.cluster.operations.launch.restored_data import open_backups
 
         return open_backups(*self._old_backups())
 

@@ -16,10 +16,10 @@ from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 from quorumbook.config.sealed_files import read_unsealed

@@ -1,21 +1,21 @@
 """`quorumbook join`: a server makes its keys, and installs itself when the operators agree."""
 
-from quorumbook.cluster.launch.guest import Guest
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement, Proposal
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.screen import Screen
-from quorumbook.cluster.launch.server_steps import (
+from quorumbook.cluster.operations.launch.guest import Guest
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.screen import Screen
+from quorumbook.cluster.operations.launch.server_steps import (
     Joining,
     Options,
     is_half_installed,
     saved_progress,
 )
-from quorumbook.cluster.launch.updating import checking
-from quorumbook.cluster.launch.updating.steps import Updating
-from quorumbook.cluster.launch.waiting import Waits, reworded
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.secret_files import make_folder
+from quorumbook.cluster.operations.launch.updating import checking
+from quorumbook.cluster.operations.launch.updating.steps import Updating
+from quorumbook.cluster.operations.launch.waiting import Waits, reworded
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.secret_files import make_folder
 
 __all__ = ["Options", "join"]
 

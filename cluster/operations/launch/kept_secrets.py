@@ -11,20 +11,23 @@ from typing import TYPE_CHECKING, Final
 from cryptography.x509 import load_pem_x509_certificate, load_pem_x509_certificates
 from msgspec import Struct, structs
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.launch.machine import HOST, KEPT, Machine
-from quorumbook.cluster.launch.messages import Proposal, Secrets, decode, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local.deployment import CLUSTER_KEY
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.spare_certificates import read_spares
-from quorumbook.cluster.public_file.alert_settings import alertmanager_settings, variables_of
+from quorumbook.cluster.operations.launch.machine import HOST, KEPT, Machine
+from quorumbook.cluster.operations.launch.messages import Proposal, Secrets, decode, encode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.public_file.alert_settings import (
+    alertmanager_settings,
+    variables_of,
+)
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.spare_certificates import read_spares
+from quorumbook.cluster.services.backups import backup_key
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.settings import Needs
+    from quorumbook.cluster.operations.launch.settings import Needs
 
 OWNER_VARIABLE: Final = "QUORUMBOOK_DATABASE_PASSWORD"
 _SHARED: Final = "shared-secrets.json"

@@ -4,14 +4,14 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from quorumbook.cluster.launch.messages import SIGNER, Agreement
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.quoting import quoted
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.own_keys import Kind
+from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.quoting import quoted
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.own_keys import Kind
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 ANEW: Final = "The first operator begins again with `launch --anew`"
 OLD_KEYS: Final = "old-keys.txt"

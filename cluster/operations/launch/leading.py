@@ -9,8 +9,7 @@ from typing import Final
 from eth_account.signers.local import LocalAccount
 from msgspec import structs
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch import (
+from quorumbook.cluster.operations.launch import (
     checking,
     messages,
     operator_folder,
@@ -18,28 +17,43 @@ from quorumbook.cluster.launch import (
     restored_data,
     review,
 )
-from quorumbook.cluster.launch.changes import members, rotating
-from quorumbook.cluster.launch.changes.planning import NoChangeError
-from quorumbook.cluster.launch.installing import replicas_of
-from quorumbook.cluster.launch.invitations import invitations_in
-from quorumbook.cluster.launch.key_lists import check_keys, compare_fingerprint, note_old_keys
-from quorumbook.cluster.launch.leader import finishing
-from quorumbook.cluster.launch.leader.change_proposals import Request, with_change
-from quorumbook.cluster.launch.letters import Letters, Progress, saved_progress
-from quorumbook.cluster.launch.messages import Agreement, MachineKeys, Purpose, Rotation, Stage
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import PUBLIC_FILE
-from quorumbook.cluster.launch.settings import NO_NEEDS, needs_of
-from quorumbook.cluster.launch.upkeep import publications
-from quorumbook.cluster.launch.upkeep.catching_up import with_newest
-from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
-from quorumbook.cluster.launch.voting import Voting
-from quorumbook.cluster.launch.waiting import RefusedError, Waits, retried, until_done
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.public_file.exchange_file import merged_text, parse_exchange, with_settings
-from quorumbook.cluster.public_file.named_files import read_named_files
+from quorumbook.cluster.operations.launch.changes import members, rotating
+from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
+from quorumbook.cluster.operations.launch.installing import replicas_of
+from quorumbook.cluster.operations.launch.invitations import invitations_in
+from quorumbook.cluster.operations.launch.key_lists import (
+    check_keys,
+    compare_fingerprint,
+    note_old_keys,
+)
+from quorumbook.cluster.operations.launch.leader import finishing
+from quorumbook.cluster.operations.launch.leader.change_proposals import Request, with_change
+from quorumbook.cluster.operations.launch.letters import Letters, Progress, saved_progress
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    MachineKeys,
+    Purpose,
+    Rotation,
+    Stage,
+)
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE
+from quorumbook.cluster.operations.launch.settings import NO_NEEDS, needs_of
+from quorumbook.cluster.operations.launch.upkeep import publications
+from quorumbook.cluster.operations.launch.upkeep.catching_up import with_newest
+from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork
+from quorumbook.cluster.operations.launch.voting import Voting
+from quorumbook.cluster.operations.launch.waiting import RefusedError, Waits, retried, until_done
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    merged_text,
+    parse_exchange,
+    with_settings,
+)
+from quorumbook.cluster.operations.public_file.named_files import read_named_files
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.backups.files import StoreError
 from quorumbook.config.text_files import read_text
 from quorumbook.contracts.deploy import local_account
 

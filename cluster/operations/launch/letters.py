@@ -7,15 +7,21 @@ from typing import Final
 from msgspec import Struct
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.backups.files import MissingFileError
-from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch import invitations, messages
-from quorumbook.cluster.launch.invitations import Invitation
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Purpose, Rotation
-from quorumbook.cluster.launch.operator_folder import PROGRESS, write_secret
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.operations.launch import invitations, messages
+from quorumbook.cluster.operations.launch.invitations import Invitation
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Answer,
+    Letter,
+    Purpose,
+    Rotation,
+)
+from quorumbook.cluster.operations.launch.operator_folder import PROGRESS, write_secret
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.backups.files import MissingFileError
+from quorumbook.cluster.services.backups.store import open_files
 from quorumbook.config.sealed_files import read_unsealed
 
 _ANSWER_BYTES_MAX: Final = 1 << 20

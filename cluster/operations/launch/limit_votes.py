@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.launch.settings import limits_of
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.venue.maker_votes import MakerVote
+from quorumbook.cluster.operations.launch.settings import limits_of
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.venue.maker_votes import MakerVote
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit

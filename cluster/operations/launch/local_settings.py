@@ -8,19 +8,19 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement, Secrets
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import Local, scratch_in, write_folders
-from quorumbook.cluster.launch.upkeep.configuring import (
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement, Secrets
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.settings import Local, scratch_in, write_folders
+from quorumbook.cluster.operations.launch.upkeep.configuring import (
     ALERTMANAGER_FILE,
     REPORTER_FILE,
     web_settings_of,
 )
-from quorumbook.cluster.launch.upkeep.isolation import DROP_IN
-from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.launch.upkeep.isolation import DROP_IN
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
 from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text
 
 _LIST: Final = "local-settings.txt"

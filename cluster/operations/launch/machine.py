@@ -14,13 +14,17 @@ from tempfile import TemporaryFile
 from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import OWNER, set_web_password, with_password
-from quorumbook.cluster.machines.local_server import LocalServer, find_server
-from quorumbook.cluster.machines.server_settings import translation_unit
-from quorumbook.cluster.machines.users import acting_as
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE, Hosts, read_exchange
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import (
+    OWNER,
+    set_web_password,
+    with_password,
+)
+from quorumbook.cluster.operations.machines.local_server import LocalServer, find_server
+from quorumbook.cluster.operations.machines.server_settings import translation_unit
+from quorumbook.cluster.operations.machines.users import acting_as
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, Hosts, read_exchange
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 
 HOST: Final = "host"

@@ -7,19 +7,30 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch import kept_secrets, local_settings, signed_settings
-from quorumbook.cluster.launch.key_lists import kinds_of
-from quorumbook.cluster.launch.machine import HOST, Machine
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, decode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in, write_safe
-from quorumbook.cluster.launch.settings import Needs, needs_of
-from quorumbook.cluster.launch.signed_settings import version_of
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, SERVER_KEY, new_secret, public_part
-from quorumbook.cluster.machines.placement import is_address
-from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.operations.launch import kept_secrets, local_settings, signed_settings
+from quorumbook.cluster.operations.launch.key_lists import kinds_of
+from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement, decode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import (
+    AGREEMENT,
+    PUBLIC_FILE,
+    Safe,
+    files_in,
+    write_safe,
+)
+from quorumbook.cluster.operations.launch.settings import Needs, needs_of
+from quorumbook.cluster.operations.launch.signed_settings import version_of
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.own_keys import (
+    DATABASE_LOGIN,
+    SERVER_KEY,
+    new_secret,
+    public_part,
+)
+from quorumbook.cluster.operations.machines.placement import is_address
+from quorumbook.cluster.operations.releases import quorum
+from quorumbook.cluster.runtime.local.deployment import read_key
 
 WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
 """All web machines have the same."""

@@ -12,11 +12,9 @@ from nacl.exceptions import CryptoError
 from nacl.public import SealedBox
 from nacl.signing import SigningKey, VerifyKey
 
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID, PORTS_PER_NODE
-from quorumbook.cluster.public_file.change_plans import (
+from quorumbook.cluster.operations.launch.signed_settings import Settings, SignedSettings
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.change_plans import (
     Change,
     Members,
     Name,
@@ -26,8 +24,14 @@ from quorumbook.cluster.public_file.change_plans import (
     PublicKey,
     Serial,
 )
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
-from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.runtime.local.deployment import (
+    CLUSTER_ID_SIZE,
+    GENESIS_CLUSTER_ID,
+    PORTS_PER_NODE,
+)
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
 
 _T = TypeVar("_T")
 SIGNER: Final = "signer"

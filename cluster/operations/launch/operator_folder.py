@@ -6,28 +6,39 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.restore_point import write_point
-from quorumbook.cluster.launch import invitations, safes, signed_settings
-from quorumbook.cluster.launch.changes import rotating, unfinished
-from quorumbook.cluster.launch.changes.plan_text import BOTH_AUTHORITIES
-from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix
-from quorumbook.cluster.launch.installing import replicas_of
-from quorumbook.cluster.launch.key_lists import OLD_KEYS
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, encode, public_of
-from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.safes import AGREEMENT, AUTHORITIES, PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import Local, member_files, scratch_in, write_folders
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import BASE_PORT, holds_cluster, read_key
-from quorumbook.cluster.local.own_key import chosen_file
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.signing_record import record_signing
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases import quorum
-from quorumbook.cluster.settlement.signers import key_signers
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.operations.launch import invitations, safes, signed_settings
+from quorumbook.cluster.operations.launch.changes import rotating, unfinished
+from quorumbook.cluster.operations.launch.changes.plan_text import BOTH_AUTHORITIES
+from quorumbook.cluster.operations.launch.changes.stores import key_of, missing_prefix
+from quorumbook.cluster.operations.launch.installing import replicas_of
+from quorumbook.cluster.operations.launch.key_lists import OLD_KEYS
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Proposal,
+    Secrets,
+    encode,
+    public_of,
+)
+from quorumbook.cluster.operations.launch.people import Operator, Person
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, AUTHORITIES, PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.settings import (
+    Local,
+    member_files,
+    scratch_in,
+    write_folders,
+)
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
+from quorumbook.cluster.operations.machines.signing_record import record_signing
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases import quorum
+from quorumbook.cluster.runtime.local.deployment import BASE_PORT, holds_cluster, read_key
+from quorumbook.cluster.runtime.local.own_key import chosen_file
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.restore_point import write_point
+from quorumbook.cluster.services.settlement.signers import key_signers
 from quorumbook.config.locked_files import locked_public_key
 from quorumbook.config.sealed_files import read_unsealed, seal
 from quorumbook.config.text_files import read_text

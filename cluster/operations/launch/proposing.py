@@ -7,38 +7,50 @@ from typing import Final
 
 from msgspec import UNSET, structs
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.files import StoreError, is_address
-from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
-from quorumbook.cluster.launch import kept_secrets, restored_data
-from quorumbook.cluster.launch.changes.holders import holders_for_restore
-from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix, old_store, store_of
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, Secrets, decode, encode
-from quorumbook.cluster.launch.operator_folder import (
+from quorumbook.cluster.operations.launch import kept_secrets, restored_data
+from quorumbook.cluster.operations.launch.changes.holders import holders_for_restore
+from quorumbook.cluster.operations.launch.changes.stores import (
+    key_of,
+    missing_prefix,
+    old_store,
+    store_of,
+)
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Proposal,
+    Restore,
+    Secrets,
+    decode,
+    encode,
+)
+from quorumbook.cluster.operations.launch.operator_folder import (
     LOGIN,
     folder_of_old_backups,
     seal_secrets,
     write_secret,
 )
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import AUTHORITIES, Safe, write_files
-from quorumbook.cluster.launch.settings import (
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, Safe, write_files
+from quorumbook.cluster.operations.launch.settings import (
     Needs,
     bucket_url,
     genesis_of,
     hash_of_key,
     scratch_in,
 )
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local import deployment
-from quorumbook.cluster.local.certificates import Certificates
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines import database_roles
-from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
-from quorumbook.cluster.machines.program_settings import environment
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
-from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines import database_roles
+from quorumbook.cluster.operations.machines.markets import name_on_machines, pictures_of_series
+from quorumbook.cluster.operations.machines.program_settings import environment
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.runtime.local import deployment
+from quorumbook.cluster.runtime.local.certificates import Certificates
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.files import StoreError, is_address
+from quorumbook.cluster.services.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, PEERS

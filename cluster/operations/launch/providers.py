@@ -3,10 +3,10 @@
 import json
 from typing import Final
 
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.program_settings import environment
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.program_settings import environment
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.config import fast_deposits
 from quorumbook.config.chain_providers import (
     are_providers,
@@ -53,7 +53,9 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
 
 
 def _check_needs(urls: list[str], person: Person) -> None:
-    from quorumbook.cluster.chain.lookups import provider_needs  # It imports web3, which is slow.
+    from quorumbook.cluster.runtime.chain.lookups import (
+        provider_needs,  # It imports web3, which is slow.
+    )
 
     lacking = provider_needs.shortcomings(urls)
     if not provider_needs.are_enough(urls, lacking):

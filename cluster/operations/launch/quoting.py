@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Final
 
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import reason_of
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.output.failure import reason_of
 
 _COLUMNS: Final = 79
 """A terminal would break a longer line, and show its rest without the mark."""

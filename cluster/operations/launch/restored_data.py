@@ -7,19 +7,19 @@ from pathlib import Path
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
 from quorumbook.client.history.log_marks import read_mark
-from quorumbook.cluster.backups import database_restore, restoring
-from quorumbook.cluster.backups.backup_key import parse_key
-from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
-from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
-from quorumbook.cluster.backups.store import Store, open_files
-from quorumbook.cluster.launch.messages import Restore
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.settings import scratch_in
-from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.releases.quorum import LEAST, Quorum
-from quorumbook.cluster.restored_history import align_history
+from quorumbook.cluster.operations.launch.messages import Restore
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.settings import scratch_in
+from quorumbook.cluster.operations.launch.waiting import FixedTextError, RefusedError
+from quorumbook.cluster.operations.releases.quorum import LEAST, Quorum
+from quorumbook.cluster.operations.restored_history import align_history
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.services.backups import database_restore, restoring
+from quorumbook.cluster.services.backups.backup_key import parse_key
+from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.services.backups.restore_point import RestorePoint, write_point
+from quorumbook.cluster.services.backups.store import Store, open_files
 from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys

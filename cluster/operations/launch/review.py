@@ -8,28 +8,37 @@ from typing import Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch.changes import additions, checks, people, plan_text
-from quorumbook.cluster.launch.changes.members import check_members
-from quorumbook.cluster.launch.changes.stores import key_of, missing_prefix, old_store, store_of
-from quorumbook.cluster.launch.changes.wishes import MISSED, PAGE
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore
-from quorumbook.cluster.launch.quoting import quoted
-from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.settings import MARKETS, genesis_of, hash_of_key
-from quorumbook.cluster.launch.signed_settings import version_of
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, located, with_settings
-from quorumbook.cluster.public_file.file_checks import errors_of, permanent_terms
-from quorumbook.cluster.public_file.named_files import mistakes_in_files
-from quorumbook.cluster.public_file.web_tables import TEXT_FILES
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch.changes import additions, checks, people, plan_text
+from quorumbook.cluster.operations.launch.changes.members import check_members
+from quorumbook.cluster.operations.launch.changes.stores import (
+    key_of,
+    missing_prefix,
+    old_store,
+    store_of,
+)
+from quorumbook.cluster.operations.launch.changes.wishes import MISSED, PAGE
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Restore
+from quorumbook.cluster.operations.launch.quoting import quoted
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.settings import MARKETS, genesis_of, hash_of_key
+from quorumbook.cluster.operations.launch.signed_settings import version_of
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    ExchangeFile,
+    located,
+    with_settings,
+)
+from quorumbook.cluster.operations.public_file.file_checks import errors_of, permanent_terms
+from quorumbook.cluster.operations.public_file.named_files import mistakes_in_files
+from quorumbook.cluster.operations.public_file.web_tables import TEXT_FILES
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.operations.releases.signing import signers_of
 from quorumbook.cluster.releases.installing import hash_of
-from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.releases.signing import signers_of
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.config.fast_deposits import RISK
 from quorumbook.config.text_files import decode
 from quorumbook.node.confirmation import replica_keys

@@ -9,16 +9,20 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch import signed_settings
-from quorumbook.cluster.launch.messages import Agreement, decode, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings
-from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError
-from quorumbook.cluster.local.deployment import BASE_PORT
-from quorumbook.cluster.local.passphrases import lock, unlock
-from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, merged_text, parse_exchange
-from quorumbook.cluster.releases import quorum as quorums
+from quorumbook.cluster.operations.launch import signed_settings
+from quorumbook.cluster.operations.launch.messages import Agreement, decode, encode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.signed_settings import Settings, SignedSettings
+from quorumbook.cluster.operations.launch.waiting import FixedTextError, RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    ExchangeFile,
+    merged_text,
+    parse_exchange,
+)
+from quorumbook.cluster.operations.releases import quorum as quorums
+from quorumbook.cluster.runtime.local.deployment import BASE_PORT
+from quorumbook.cluster.runtime.local.passphrases import lock, unlock
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.membership.members_file import MEMBERS_FILE
 

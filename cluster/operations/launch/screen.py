@@ -11,11 +11,11 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import IO, Final
 
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 
 _STDERR: Final = 2
 _WARNING: Final = "Others may have written parts of this. Never read out a fingerprint from here."

@@ -8,16 +8,21 @@ from typing import ClassVar, Final, NamedTuple
 from msgspec import Struct, structs
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch import kept_secrets, local_settings, machine_keys, messages
-from quorumbook.cluster.launch.changes import keys as changed_keys
-from quorumbook.cluster.launch.changes import rotating
-from quorumbook.cluster.launch.databases.joining import DatabaseJoining
-from quorumbook.cluster.launch.databases.logins import renew_logins
-from quorumbook.cluster.launch.guest import ALL_KEYS, Guest
-from quorumbook.cluster.launch.installing import Installation
-from quorumbook.cluster.launch.key_lists import ANEW, check_keys, kinds_of
-from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.messages import (
+from quorumbook.cluster.operations.launch import (
+    kept_secrets,
+    local_settings,
+    machine_keys,
+    messages,
+)
+from quorumbook.cluster.operations.launch.changes import keys as changed_keys
+from quorumbook.cluster.operations.launch.changes import rotating
+from quorumbook.cluster.operations.launch.databases.joining import DatabaseJoining
+from quorumbook.cluster.operations.launch.databases.logins import renew_logins
+from quorumbook.cluster.operations.launch.guest import ALL_KEYS, Guest
+from quorumbook.cluster.operations.launch.installing import Installation
+from quorumbook.cluster.operations.launch.key_lists import ANEW, check_keys, kinds_of
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.operations.launch.messages import (
     SIGNER,
     Agreement,
     Answer,
@@ -26,18 +31,32 @@ from quorumbook.cluster.launch.messages import (
     Secrets,
     Stage,
 )
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.providers import checked_providers
-from quorumbook.cluster.launch.safes import Safe, open_safe
-from quorumbook.cluster.launch.screen import Screen, own_errors
-from quorumbook.cluster.launch.settings import NO_NEEDS, Local, markets_of, needs_of, scratch_in
-from quorumbook.cluster.launch.upkeep import configuring
-from quorumbook.cluster.launch.waiting import FixedTextError, RefusedError, Waits, retried
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.folders import DATABASE_CLIENT
-from quorumbook.cluster.machines.own_keys import new_secret, public_part
-from quorumbook.cluster.markets.resolvers.sources import check_readable, require_three_providers
-from quorumbook.cluster.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.providers import checked_providers
+from quorumbook.cluster.operations.launch.safes import Safe, open_safe
+from quorumbook.cluster.operations.launch.screen import Screen, own_errors
+from quorumbook.cluster.operations.launch.settings import (
+    NO_NEEDS,
+    Local,
+    markets_of,
+    needs_of,
+    scratch_in,
+)
+from quorumbook.cluster.operations.launch.upkeep import configuring
+from quorumbook.cluster.operations.launch.waiting import (
+    FixedTextError,
+    RefusedError,
+    Waits,
+    retried,
+)
+from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT
+from quorumbook.cluster.operations.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.markets.resolvers.sources import (
+    check_readable,
+    require_three_providers,
+)
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
 
 _FILE: Final = "progress.json"
 

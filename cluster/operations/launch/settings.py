@@ -12,25 +12,30 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.backups.backup_key import VARIABLE as BACKUP_KEY_VARIABLE
-from quorumbook.cluster.backups.backup_key import BackupKey, parse_key
-from quorumbook.cluster.backups.files import is_address
-from quorumbook.cluster.backups.s3_settings import S3Settings
-from quorumbook.cluster.deploy.programs import PROGRAMS, WEB
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets, digest_of
-from quorumbook.cluster.launch.safes import files_in, write_files
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import BASE_PORT, Plan, create_deployment, genesis_limits
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES, ROLES, STANDBY
-from quorumbook.cluster.machines.folders import DATABASE_CLIENT, Folders
-from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.markets import place_markets
-from quorumbook.cluster.machines.own_keys import OwnKey, read_own_keys
-from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
-from quorumbook.cluster.machines.roles import Roles
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS, WEB
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets, digest_of
+from quorumbook.cluster.operations.launch.safes import files_in, write_files
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES, ROLES, STANDBY
+from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT, Folders
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
+from quorumbook.cluster.operations.machines.markets import place_markets
+from quorumbook.cluster.operations.machines.own_keys import OwnKey, read_own_keys
+from quorumbook.cluster.operations.machines.placement import MarketsPlacement, Placement, Vault
+from quorumbook.cluster.operations.machines.roles import Roles
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.local.deployment import (
+    BASE_PORT,
+    Plan,
+    create_deployment,
+    genesis_limits,
+)
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.services.backups.backup_key import VARIABLE as BACKUP_KEY_VARIABLE
+from quorumbook.cluster.services.backups.backup_key import BackupKey, parse_key
+from quorumbook.cluster.services.backups.files import is_address
+from quorumbook.cluster.services.backups.s3_settings import S3Settings
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit

@@ -6,12 +6,12 @@ from typing import Annotated, ClassVar, Final
 import msgspec
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
-from quorumbook.cluster.public_file.named_files import paths_in
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.operations.public_file.named_files import paths_in
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.operations.releases.signing import Statement, signers_of
 from quorumbook.cluster.releases.installing import hash_of
-from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.releases.signing import Statement, signers_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 FILE: Final = "settings.json"
 TEXT_MAX: Final = 1 << 16

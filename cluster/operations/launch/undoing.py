@@ -7,17 +7,17 @@ from typing import Final
 
 from msgspec import to_builtins
 
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.signed_settings import (
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.signed_settings import (
     Settings,
     SignedSettings,
     parse_signed,
     version_of,
 )
-from quorumbook.cluster.launch.upkeep.delivery import Offer
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import CHANGEABLE, DEFAULT_LIMITS
+from quorumbook.cluster.operations.launch.upkeep.delivery import Offer
+from quorumbook.cluster.operations.public_file.exchange_file import CHANGEABLE, DEFAULT_LIMITS
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.text_files import decode
 
 _DOWNLOADS_MAX: Final = 20

@@ -8,23 +8,23 @@ from typing import Final
 from eth_account.signers.local import LocalAccount
 from web3 import Web3
 
-from quorumbook.cluster.chain.deployment import (
+from quorumbook.cluster.operations.launch.messages import Agreement
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.providers import checked_providers
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.chain.deployment import (
     deploy_vault,
     has_plain_creation,
     usdc_of,
     write_explorer_input,
 )
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.sender import Transaction
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.launch.messages import Agreement
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.providers import checked_providers
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.settlement.procedures.lasting_terms import doubts, mistakes
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.sender import Transaction
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.procedures.lasting_terms import doubts, mistakes
 from quorumbook.contracts import deploy
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 

@@ -8,18 +8,18 @@ from typing import Final
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.key_records import KeyRecord
-from quorumbook.cluster.launch.key_lists import OLD_KEYS
-from quorumbook.cluster.launch.limit_votes import late_limit_vote
-from quorumbook.cluster.launch.messages import Agreement
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.settings import limits_of
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.machines.roles import read_grants
-from quorumbook.cluster.releases.quorum import LEAST
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
+from quorumbook.cluster.operations.launch.key_lists import OLD_KEYS
+from quorumbook.cluster.operations.launch.limit_votes import late_limit_vote
+from quorumbook.cluster.operations.launch.messages import Agreement
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.settings import limits_of
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.roles import read_grants
+from quorumbook.cluster.operations.releases.quorum import LEAST
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.contracts.deploy import newest_code

@@ -4,7 +4,7 @@ from collections.abc import Callable, Generator
 from contextlib import closing
 from typing import TypeVar
 
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 
 _T = TypeVar("_T")
 Waits = Generator[str, None, _T]

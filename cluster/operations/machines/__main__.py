@@ -1,9 +1,9 @@
-"""`python -m quorumbook.cluster.machines`: writes the files that come from the programs' table."""
+"""Run as a module, this writes the files that come from the programs' table."""
 
 from pathlib import Path
 
-from quorumbook.cluster.machines.generated import generated_files
+from quorumbook.cluster.operations.machines.generated import generated_files
 
 if __name__ == "__main__":
-    for file, text in generated_files(Path(__file__).resolve().parents[2]).items():
+    for file, text in generated_files(Path(__file__).resolve().parents[3]).items():
         file.write_text(text)

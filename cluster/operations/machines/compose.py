@@ -5,8 +5,8 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.deploy.programs import BACKUP, ProgramKind
-from quorumbook.cluster.machines.units import MARKETS_FOLDER
+from quorumbook.cluster.operations.deploy.programs import BACKUP, ProgramKind
+from quorumbook.cluster.operations.machines.units import MARKETS_FOLDER
 from quorumbook.config import Endpoint
 
 _SERVICE: Final = """

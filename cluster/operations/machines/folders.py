@@ -23,8 +23,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from quorumbook.client.history import location
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.operations.deploy.programs import (
     BACKUP,
     GRANTER,
     MAKER,
@@ -39,8 +38,21 @@ from quorumbook.cluster.deploy.programs import (
     WEB,
     ProgramKind,
 )
-from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.operations.machines import (
+    database_roles,
+    own_keys,
+    program_settings,
+    server_settings,
+)
+from quorumbook.cluster.operations.machines.compose import Process, compose_file
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys, wallet_name
+from quorumbook.cluster.operations.machines.key_places import KeyPlaces
+from quorumbook.cluster.operations.machines.markets import name_on_machines, pictures_of_series
+from quorumbook.cluster.operations.machines.placement import MarketsPlacement, Placement, Vault
+from quorumbook.cluster.operations.machines.roles import write_roles
+from quorumbook.cluster.operations.machines.units import MARKETS_FOLDER, unit_name
+from quorumbook.cluster.runtime.local.certificates import AUTHORITY_FOLDER
+from quorumbook.cluster.runtime.local.deployment import (
     CLUSTER_KEY,
     SETTLER_PORT,
     Deployment,
@@ -48,18 +60,11 @@ from quorumbook.cluster.local.deployment import (
     create_deployment,
     remove_deployment,
 )
-from quorumbook.cluster.local.secret_files import make_folder, replace, sync_folder
-from quorumbook.cluster.machines import database_roles, own_keys, program_settings, server_settings
-from quorumbook.cluster.machines.compose import Process, compose_file
-from quorumbook.cluster.machines.kept_keys import KeptKeys, wallet_name
-from quorumbook.cluster.machines.key_places import KeyPlaces
-from quorumbook.cluster.machines.markets import name_on_machines, pictures_of_series
-from quorumbook.cluster.machines.placement import MarketsPlacement, Placement, Vault
-from quorumbook.cluster.machines.roles import write_roles
-from quorumbook.cluster.machines.units import MARKETS_FOLDER, unit_name
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.backup_progress import expect_backups
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace, sync_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.backup_progress import expect_backups
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
 from quorumbook.config import Endpoint
 from quorumbook.node.tls.files import AUTHORITIES, FOLDER
 

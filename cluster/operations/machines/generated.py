@@ -5,7 +5,7 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.operations.deploy.programs import (
     BACKUP_DUMP,
     BACKUP_TRIAL,
     EXPORTER,
@@ -13,8 +13,12 @@ from quorumbook.cluster.deploy.programs import (
     PROGRAMS,
     ProgramKind,
 )
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST, PORTS_PER_NODE
-from quorumbook.cluster.machines.units import OF_A_MACHINE, unit_name, unit_text
+from quorumbook.cluster.operations.machines.units import OF_A_MACHINE, unit_name, unit_text
+from quorumbook.cluster.runtime.local.deployment import (
+    DEFAULT_BASE_PORT,
+    LOCAL_HOST,
+    PORTS_PER_NODE,
+)
 
 ALERTMANAGER_JOB: Final = """\
   - job_name: quorumbook-alertmanager
@@ -25,7 +29,7 @@ ALERTMANAGER_JOB: Final = """\
 _JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
 _MANUAL: Final = (
     "docs/exchange/cluster.md",
-    "<!-- Generated from cluster/deploy/programs.py -->\n",
+    "<!-- Generated from cluster/operations/deploy/programs.py -->\n",
 )
 _HEAD: Final = """\
 | program | command | folder | role of its key | port | health check | unit |

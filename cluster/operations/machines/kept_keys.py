@@ -5,12 +5,12 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from quorumbook.cluster.backups.backup_key import FILE, BackupKey, key_in
-from quorumbook.cluster.deploy.programs import PROGRAMS
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.machines.own_keys import SERVER_KEY
-from quorumbook.cluster.machines.roles import Roles, read_roles
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS
+from quorumbook.cluster.operations.machines.own_keys import SERVER_KEY
+from quorumbook.cluster.operations.machines.roles import Roles, read_roles
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.backup_key import FILE, BackupKey, key_in
 from quorumbook.node.confirmation import replica_keys
 
 

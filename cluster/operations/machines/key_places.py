@@ -5,9 +5,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.own_keys import Kind, OwnKey, new_secret, public_part
-from quorumbook.cluster.machines.roles import Grant, RoleName, Roles
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
+from quorumbook.cluster.operations.machines.own_keys import Kind, OwnKey, new_secret, public_part
+from quorumbook.cluster.operations.machines.roles import Grant, RoleName, Roles
 
 
 class KeyPlaces:

@@ -9,13 +9,13 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.machines.placement import DATABASE_PORT
-from quorumbook.cluster.machines.server_settings import (
+from quorumbook.cluster.operations.machines.placement import DATABASE_PORT
+from quorumbook.cluster.operations.machines.server_settings import (
     CONNECTIONS_OF_A_WEB_PROCESS,
     connections_for,
 )
-from quorumbook.cluster.machines.users import acting_as
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.machines.users import acting_as
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 
 _UNTUNED: Final = {

@@ -4,16 +4,21 @@ import os
 from collections.abc import Callable
 from pathlib import Path
 
-from quorumbook.cluster.deploy.resolvers import COUNT, COUNT_MAX, check_sources, quorum_of
-from quorumbook.cluster.machines import roles
-from quorumbook.cluster.machines.placement import MarketsPlacement, Vault
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.wallet import maker_address
-from quorumbook.cluster.markets.pictures import load_picture
-from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
-from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.resolvers import (
+    COUNT,
+    COUNT_MAX,
+    check_sources,
+    quorum_of,
+)
+from quorumbook.cluster.operations.machines import roles
+from quorumbook.cluster.operations.machines.placement import MarketsPlacement, Vault
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
+from quorumbook.cluster.services.markets.maker.wallet import maker_address
+from quorumbook.cluster.services.markets.pictures import load_picture
+from quorumbook.cluster.services.markets.resolvers.sources import CHAINS_VARIABLE
+from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX
 from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 from quorumbook.node.domain.genesis import default_limits
 from quorumbook.node.domain.limits import Limit

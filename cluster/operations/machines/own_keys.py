@@ -15,11 +15,11 @@ import msgspec
 from nacl.signing import SigningKey
 
 from quorumbook.client.history import location
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.local.secret_files import create, make_folder, replace
-from quorumbook.cluster.machines.database_roles import role_name
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.signers.signatures import address
+from quorumbook.cluster.operations.machines.database_roles import role_name
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.signers.signatures import address
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.contracts.addresses import checksummed
 

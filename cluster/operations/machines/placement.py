@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from typing import Final
 from urllib.parse import urlsplit
 
-from quorumbook.cluster.deploy.programs import WEB, ProgramKind
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.programs import WEB, ProgramKind
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.config import Endpoint
 
 DATABASE_PORT: Final = 5432

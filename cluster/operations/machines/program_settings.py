@@ -4,13 +4,18 @@ import ipaddress
 import re
 from collections.abc import Mapping
 
-from quorumbook.cluster.deploy.claimer import LEAST
-from quorumbook.cluster.deploy.programs import CLAIMER, ProgramKind
-from quorumbook.cluster.deploy.settings_text import settings_text, settler_values
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.machines.placement import PROMETHEUS_PORT, Placement, Vault, is_address
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.operations.deploy.claimer import LEAST
+from quorumbook.cluster.operations.deploy.programs import CLAIMER, ProgramKind
+from quorumbook.cluster.operations.deploy.settings_text import settings_text, settler_values
+from quorumbook.cluster.operations.machines.placement import (
+    PROMETHEUS_PORT,
+    Placement,
+    Vault,
+    is_address,
+)
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.web.settings import WebSettings
 from quorumbook.config import Endpoint
 
 

@@ -7,9 +7,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN
-from quorumbook.cluster.machines.roles import Grant, Roles
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.machines.own_keys import DATABASE_LOGIN
+from quorumbook.cluster.operations.machines.roles import Grant, Roles
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.text_files import TextFileError, read_text
 
 _PUBLIC_KEY: Final = re.compile(r"[0-9a-f]{64}")

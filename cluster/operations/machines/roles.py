@@ -9,9 +9,9 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from quorumbook.cluster.deploy.settings_text import toml_lines
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.settings_text import toml_lines
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.loading import convert, read
 
 FILE: Final = "roles.toml"

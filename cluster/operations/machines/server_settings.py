@@ -4,9 +4,9 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from quorumbook.cluster.machines.database_roles import roles_script
-from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB, job_entry
-from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, Placement
+from quorumbook.cluster.operations.machines.database_roles import roles_script
+from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB, job_entry
+from quorumbook.cluster.operations.machines.placement import DATABASE_PORT, PORTS, Placement
 from quorumbook.config import Endpoint
 
 CERTIFICATE: Final = "/etc/caddy/certificate.pem"

@@ -2,11 +2,11 @@
 
 from pathlib import Path
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.placement import Placement
-from quorumbook.cluster.machines.roles import read_roles, write_roles
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
+from quorumbook.cluster.operations.machines.placement import Placement
+from quorumbook.cluster.operations.machines.roles import read_roles, write_roles
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.confirmation import replica_keys
 
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import (
+from quorumbook.cluster.operations.deploy.programs import (
     BACKUP_DUMP,
     BACKUP_TRIAL,
     MAKER,
@@ -10,11 +10,11 @@ from quorumbook.cluster.deploy.programs import (
     SIGNER,
     ProgramKind,
 )
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST
+from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST
 
 MARKETS_FOLDER: Final = "/etc/quorumbook"
 _UNIT: Final = """\
-# Generated from cluster/deploy/programs.py. Change it with `systemctl edit`.
+# Generated from cluster/operations/deploy/programs.py. Change it with `systemctl edit`.
 # To start it: systemctl enable --now {started}
 
 [Unit]

@@ -14,12 +14,12 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.two_nodes import TwoNodes
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.local.deployment import BASE_PORT, Deployment, read_key
-from quorumbook.cluster.local.own_key import own_key_file
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.status import why_unserved
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.runtime.local.deployment import BASE_PORT, Deployment, read_key
+from quorumbook.cluster.runtime.local.own_key import own_key_file
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.status import why_unserved
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.config import Endpoint
 from quorumbook.node.member_frames import MembersChange, encode_change, encode_signed_change
 from quorumbook.node.membership.member_list import MEMBER_RULES, Membership

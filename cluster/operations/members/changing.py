@@ -4,18 +4,22 @@ import time
 from collections.abc import Callable
 from typing import Final
 
-from quorumbook.cluster.deploy.settler_nodes import follow_nodes
-from quorumbook.cluster.local.addresses import in_use
-from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, Deployment, open_deployment
-from quorumbook.cluster.local.processes import last_error_line, start_node, stop_nodes
-from quorumbook.cluster.members import node_files
-from quorumbook.cluster.members.access import MemberAccess
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.members.wishes import Plan, Wish, plan_of
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.replica_keys import save_replica_keys
-from quorumbook.cluster.web.node_addresses import write_node_addresses
+from quorumbook.cluster.operations.deploy.settler_nodes import follow_nodes
+from quorumbook.cluster.operations.members import node_files
+from quorumbook.cluster.operations.members.access import MemberAccess
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.operations.members.wishes import Plan, Wish, plan_of
+from quorumbook.cluster.runtime.local.addresses import in_use
+from quorumbook.cluster.runtime.local.deployment import (
+    CLUSTER_KEY_SIZE,
+    Deployment,
+    open_deployment,
+)
+from quorumbook.cluster.runtime.local.processes import last_error_line, start_node, stop_nodes
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
+from quorumbook.cluster.services.web.node_addresses import write_node_addresses
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.member_frames import MAX_NUMBERS, MembersChange
 from quorumbook.node.membership.member_list import Wanted

@@ -9,16 +9,16 @@ from typing import Final, Literal
 
 import msgspec
 
-from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Certificates
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.runtime.local.certificates import AUTHORITY_FOLDER, Certificates
+from quorumbook.cluster.runtime.local.deployment import (
     CLUSTER_KEY,
     CLUSTER_KEY_SIZE,
     Deployment,
     node_folders,
 )
-from quorumbook.cluster.local.node_settings import members_toml
-from quorumbook.cluster.local.secret_files import create, make_folder, replace, sync_folder
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.node_settings import members_toml
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace, sync_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, load_node
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.config.text_files import parse_toml, read_text

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterable
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.addresses import is_free
-from quorumbook.cluster.local.deployment import PORTS_PER_NODE, Deployment
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.runtime.local.addresses import is_free
+from quorumbook.cluster.runtime.local.deployment import PORTS_PER_NODE, Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.membership.member_list import Address, ListedMember, Membership, Wanted
 from quorumbook.node.membership.requests import Change, MemberRequest
 

@@ -7,9 +7,9 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.deployment import Deployment, node_folders
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.runtime.local.deployment import Deployment, node_folders
+from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.node.tls.files import AUTHORITIES
 
 _SECRETS: Final = (

@@ -1,15 +1,15 @@
 """Write the dashboards as files that Grafana imports.
 
-`python -m quorumbook.cluster.monitoring.grafana` writes them all to `config/monitoring/dashboards`.
+Run as a module, this writes them all to `config/monitoring/dashboards`.
 """
 
 import json
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.monitoring.dashboards import DASHBOARDS, Dashboard, Panel
+from quorumbook.cluster.operations.monitoring.dashboards import DASHBOARDS, Dashboard, Panel
 
-FOLDER: Final = Path(__file__).resolve().parents[2] / "config" / "monitoring" / "dashboards"
+FOLDER: Final = Path(__file__).resolve().parents[3] / "config" / "monitoring" / "dashboards"
 _SCHEMA: Final = 38
 """Of Grafana 10; later versions convert it."""
 _SOURCE: Final = {"type": "prometheus", "uid": "${datasource}"}

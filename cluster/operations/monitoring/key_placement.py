@@ -4,9 +4,9 @@ import shlex
 from collections.abc import Iterator
 from typing import Final
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.key_transfer import transfer_command, waiting_nodes
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.key_transfer import transfer_command, waiting_nodes
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 

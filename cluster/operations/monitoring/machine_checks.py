@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.monitoring.disk_latency import measure_syncs
-from quorumbook.cluster.monitoring.finding import Finding, Status
-from quorumbook.cluster.monitoring.kernel_clock import read_kernel_clock
-from quorumbook.cluster.output.version import installed_version
+from quorumbook.cluster.operations.monitoring.disk_latency import measure_syncs
+from quorumbook.cluster.operations.monitoring.kernel_clock import read_kernel_clock
+from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.runtime.service.finding import Finding, Status
 from quorumbook.node._pure import build_form
 
 OPEN_FILES_RESERVED: Final = 176

@@ -3,7 +3,7 @@
 from typing import Final
 
 from quorumbook.client import Client
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.node.domain.terms import MarketState
 
 _CHECK: Final = "minimum sizes"

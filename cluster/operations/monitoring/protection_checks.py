@@ -5,14 +5,14 @@ from typing import Final, NamedTuple
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord
-from quorumbook.cluster.local.deployment import Deployment, read_public_key
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding, Status
-from quorumbook.cluster.monitoring.market_checks import check_minimum_sizes
-from quorumbook.cluster.monitoring.signing_checks import Signing, check_signing
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import protection_of
+from quorumbook.cluster.operations.monitoring.market_checks import check_minimum_sizes
+from quorumbook.cluster.operations.monitoring.signing_checks import Signing, check_signing
+from quorumbook.cluster.runtime.local.deployment import Deployment, read_public_key
+from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.finding import Finding, Status
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import protection_of
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding, Status
+from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.cluster.runtime.service.finding import Finding, Status
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
 
 _CHECK: Final = "signed commands"

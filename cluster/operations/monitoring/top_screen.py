@@ -10,10 +10,10 @@ from textual.containers import Horizontal
 from textual.widgets import DataTable, Footer, Static
 
 from quorumbook.client import Client, ClientError
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.monitoring.busiest_markets import Activity, BusiestMarkets
-from quorumbook.cluster.monitoring.firing_alerts import firing_alerts
-from quorumbook.cluster.monitoring.live_figures import (
+from quorumbook.cluster.operations.monitoring.busiest_markets import Activity, BusiestMarkets
+from quorumbook.cluster.operations.monitoring.trading_checks import restrictions_of
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.live_figures import (
     STAGES,
     Figures,
     Latency,
@@ -22,9 +22,9 @@ from quorumbook.cluster.monitoring.live_figures import (
     compare,
     report,
 )
-from quorumbook.cluster.monitoring.trading_checks import restrictions_of
-from quorumbook.cluster.output.console import price, shares
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.output.console import price, shares
+from quorumbook.cluster.runtime.output.visible_text import visible
+from quorumbook.cluster.runtime.service.firing_alerts import firing_alerts
 
 _MARKETS: Final = 10
 _NODE_COLUMNS: Final = (

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from typing import Final
 
-from quorumbook.cluster.local.status import NodeStatus
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.cluster.runtime.service.finding import Finding
 
 _CHECK: Final = "trading"
 _WHY: Final = "when its cause is gone, run"

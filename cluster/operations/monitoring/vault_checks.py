@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.cluster.monitoring.finding import Finding
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.contracts import deploy
 
 NOT_CHECKED: Final = "not checked"

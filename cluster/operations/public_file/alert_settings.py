@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from importlib.resources import files
 from typing import Final
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file import exchange_fields as fields
+from quorumbook.cluster.operations.public_file import exchange_fields as fields
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 RECEIVERS: Final = ("pager", "chat", "heartbeat")
 NO_PAGER: Final = "none"

@@ -4,7 +4,7 @@ import re
 from typing import Final
 from urllib.parse import parse_qsl
 
-from quorumbook.cluster.public_file import exchange_fields as fields
+from quorumbook.cluster.operations.public_file import exchange_fields as fields
 
 _URL: Final = re.compile(
     r"postgres(?:ql)?://(?P<owner>[\w.-]{1,63})@(?P<servers>[\w.,:\[\]-]+)/(?P<name>[\w-]{1,63})"

@@ -8,19 +8,19 @@ from typing import Final
 from msgspec import structs
 
 from quorumbook.client import Client
-from quorumbook.cluster.backups.backup_key import key_in
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.local.deployment import genesis_limits, open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.public_file.exchange_file import (
     DEFAULT_LIMITS,
     ExchangeFile,
     Hosts,
     VaultTerms,
 )
-from quorumbook.cluster.venue import clients
-from quorumbook.cluster.venue.keys_by_node import keys_at_each_node
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.local.deployment import genesis_limits, open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.runtime.venue.keys_by_node import keys_at_each_node
+from quorumbook.cluster.services.backups.backup_key import key_in
 from quorumbook.config.loading import read
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.deploy import address

@@ -9,9 +9,9 @@ from typing import Final
 
 from nacl.bindings import crypto_core_ed25519_is_valid_point
 
-from quorumbook.cluster.machines.placement import checked_host, checked_url, is_address
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.parsing.written_durations import written_duration
+from quorumbook.cluster.operations.machines.placement import checked_host, checked_url, is_address
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.parsing.written_durations import written_duration
 from quorumbook.contracts.addresses import checksummed, parse_address
 
 _DIGITS: Final = re.compile(r"(?:0x|sha256:)?([0-9a-f]{64})")

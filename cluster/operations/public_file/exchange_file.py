@@ -13,17 +13,17 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.settings_text import toml_document
-from quorumbook.cluster.deploy.settlement import SettlementOptions
-from quorumbook.cluster.local.deployment import DEFAULT_BASE_PORT, Plan
-from quorumbook.cluster.machines.placement import is_address
-from quorumbook.cluster.markets.matches import parlay_settings
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.parsing.toml_lines import key_lines
-from quorumbook.cluster.public_file import alert_settings, database_field, web_tables
-from quorumbook.cluster.public_file import exchange_fields as fields
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.settings_text import toml_document
+from quorumbook.cluster.operations.deploy.settlement import SettlementOptions
+from quorumbook.cluster.operations.machines.placement import is_address
+from quorumbook.cluster.operations.public_file import alert_settings, database_field, web_tables
+from quorumbook.cluster.operations.public_file import exchange_fields as fields
+from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, Plan
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.parsing.toml_lines import key_lines
+from quorumbook.cluster.services.markets.sports import parlay_settings
 from quorumbook.config import fast_deposits, profile_names
 from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text, toml_fault
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit

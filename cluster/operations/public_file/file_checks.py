@@ -10,15 +10,23 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Final
 
-from quorumbook.cluster.machines.placement import DATABASE_PORT, PORTS, PROMETHEUS_PORT, is_address
-from quorumbook.cluster.public_file.alert_settings import NO_PAGER
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.machines.placement import (
+    DATABASE_PORT,
+    PORTS,
+    PROMETHEUS_PORT,
+    is_address,
+)
+from quorumbook.cluster.operations.public_file.alert_settings import NO_PAGER
+from quorumbook.cluster.operations.public_file.exchange_file import (
     DEVELOPMENT_CHAINS,
     LAUNCH_LIMITS,
     ExchangeFile,
     Mistake,
 )
-from quorumbook.cluster.public_file.parlay_checks import errors_of_parlays, warnings_of_parlays
+from quorumbook.cluster.operations.public_file.parlay_checks import (
+    errors_of_parlays,
+    warnings_of_parlays,
+)
 
 _LEAST_CHALLENGE_SECONDS: Final = 600
 _MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}

@@ -8,11 +8,11 @@ from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Mistake
-from quorumbook.cluster.public_file.web_tables import NAMED_FILES, TEXT_FILES
-from quorumbook.cluster.web.admission.block_list import parse_entries
-from quorumbook.cluster.web.site.settings import site_of
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Mistake
+from quorumbook.cluster.operations.public_file.web_tables import NAMED_FILES, TEXT_FILES
+from quorumbook.cluster.services.web.admission.block_list import parse_entries
+from quorumbook.cluster.services.web.site.settings import site_of
 from quorumbook.config import ConfigError
 from quorumbook.config.text_files import TextFileError, decode
 
@@ -71,7 +71,7 @@ def _of_text(name: str, path: str, content: bytes) -> str:
 
 
 def _of_site(name: str, path: str, content: bytes) -> str:
-    from quorumbook.cluster.web.site.appearance import (
+    from quorumbook.cluster.services.web.site.appearance import (
         Appearance,  # It imports Pillow, which is slow.
     )
 

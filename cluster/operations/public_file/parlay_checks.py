@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from quorumbook.cluster.local.deployment import genesis_limits
-from quorumbook.cluster.markets.matches.parlay_settings import parlay_settings
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Mistake
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Mistake
+from quorumbook.cluster.runtime.local.deployment import genesis_limits
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from quorumbook.node.confirmation.late_entries import share_of
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC

@@ -8,10 +8,10 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.public_file import exchange_fields as fields
-from quorumbook.cluster.web.countries import read_place
-from quorumbook.cluster.web.settings import AccessSettings, ChainSettings, RateSettings
-from quorumbook.cluster.web.site.settings import FILES, SiteSettings, site_of
+from quorumbook.cluster.operations.public_file import exchange_fields as fields
+from quorumbook.cluster.services.web.countries import read_place
+from quorumbook.cluster.services.web.settings import AccessSettings, ChainSettings, RateSettings
+from quorumbook.cluster.services.web.site.settings import FILES, SiteSettings, site_of
 from quorumbook.config import ConfigError
 
 TEXT_FILES: Final = ("access.terms", "access.block_list")

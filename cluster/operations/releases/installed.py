@@ -3,8 +3,8 @@
 import sys
 from pathlib import Path
 
-from quorumbook.cluster.output.failure import DeploymentError
 from quorumbook.cluster.releases.installing import receipt_in
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 def own_folder() -> Path:

@@ -13,12 +13,12 @@ from typing import Annotated, Final
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.own_key import chosen_key
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE as PUBLIC_FILE
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.keys_by_node import ask_each_node
+from quorumbook.cluster.operations.public_file.exchange_file import FILE as PUBLIC_FILE
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.own_key import chosen_key
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.keys_by_node import ask_each_node
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.domain.terms import Role
 

@@ -6,17 +6,17 @@ from collections.abc import Collection, Iterable
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import NODE, PROGRAMS, SETTLER, WEB, ProgramKind
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.operations.deploy.programs import NODE, PROGRAMS, SETTLER, WEB, ProgramKind
+from quorumbook.cluster.operations.machines.units import unit_name
+from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     LOCAL_HOST,
     SETTLER_PORT,
     Deployment,
 )
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS
-from quorumbook.cluster.machines.units import unit_name
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.status import TIMEOUT_SECONDS
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import Endpoint
 from quorumbook.config.loading import read
 from quorumbook.config.outgoing.blocking import fetch_internal

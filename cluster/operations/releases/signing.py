@@ -10,10 +10,10 @@ import msgspec
 from nacl.exceptions import CryptoError
 from nacl.signing import SigningKey, VerifyKey
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.releases.installing import commit_of, hash_of
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 VALID_DAYS: Final = 14
 _VALID_NS: Final = VALID_DAYS * 86_400 * 10**9

@@ -8,15 +8,15 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.same_state import await_same_state
-from quorumbook.cluster.machines.units import SYNC, unit_name
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.deploy.programs import NODE, SETTLER, WEB
+from quorumbook.cluster.operations.machines.units import SYNC, unit_name
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import Services, numbers_of, program_of
+from quorumbook.cluster.operations.releases.turns import Turns
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.services import Services, numbers_of, program_of
-from quorumbook.cluster.releases.turns import Turns
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.same_state import await_same_state
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _POLL_SECONDS: Final = 0.5
 _CHECK_SECONDS: Final = 300
@@ -24,7 +24,10 @@ _STEADY_SECONDS: Final = 10
 """A program that fails soon after each start looks ready for a moment."""
 _PARSE: Final = """
 import sys
-from quorumbook.cluster.public_file.exchange_file import parse_exchange
+try:
+    from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
+except ModuleNotFoundError:  # `upgrade --back` asks 0.8.0, which has it here.
+    from quorumbook.cluster.public_file.exchange_file import parse_exchange
 try:
     parse_exchange(sys.stdin.buffer.read().decode(), "exchange.toml")
 except Exception as error:
@@ -50,7 +53,11 @@ class Switching:
 
     def why_unreadable(self, release: Path, *, must_know: bool = False) -> str:
         """Ask a release whether it can run with the data here; return its reason, or ""."""
-        arguments = ["-m", f"{__package__}.readable", str(self.deployment.root.resolve())]
+        arguments = [
+            "-m",
+            "quorumbook.cluster.releases.readable",
+            str(self.deployment.root.resolve()),
+        ]
         return self._ask(release, arguments, must_know=must_know)
 
     def why_refused(self, release: Path, public_file: str) -> str:

@@ -8,11 +8,11 @@ from collections.abc import Collection
 from concurrent.futures import ThreadPoolExecutor
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import NODE, SETTLER, WEB
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.services import numbers_of, settler_address, why_unready
+from quorumbook.cluster.operations.deploy.programs import NODE, SETTLER, WEB
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import numbers_of, settler_address, why_unready
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
 from quorumbook.config import Endpoint
 
 TURN_SECONDS: Final = 12

@@ -10,18 +10,27 @@ from typing import Final, Literal
 
 import msgspec
 
-from quorumbook.cluster.deploy.programs import NODE, RECORDER, SETTLER, WEB
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import FILE, ExchangeFile, read_exchange
-from quorumbook.cluster.releases.installed import own_folder
+from quorumbook.cluster.operations.deploy.programs import NODE, RECORDER, SETTLER, WEB
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    FILE,
+    ExchangeFile,
+    read_exchange,
+)
+from quorumbook.cluster.operations.releases.installed import own_folder
+from quorumbook.cluster.operations.releases.quorum import (
+    Quorum,
+    refresh_quorum,
+    servers_key,
+    stored_quorum,
+)
+from quorumbook.cluster.operations.releases.services import Services, numbers_of, program_of
+from quorumbook.cluster.operations.releases.signing import SignedRelease, Statement
+from quorumbook.cluster.operations.releases.switching import Switching
 from quorumbook.cluster.releases.installing import RECEIPT, Releases, commit_of, receipt_in
-from quorumbook.cluster.releases.quorum import Quorum, refresh_quorum, servers_key, stored_quorum
-from quorumbook.cluster.releases.services import Services, numbers_of, program_of
-from quorumbook.cluster.releases.signing import SignedRelease, Statement
-from quorumbook.cluster.releases.switching import Switching
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.text_files import read_text
 

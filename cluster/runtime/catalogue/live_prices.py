@@ -6,7 +6,7 @@ It decides nothing and is soon replaced, so backups leave it out.
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.recent_prices import note_price
+from quorumbook.cluster.runtime.catalogue.recent_prices import note_price
 
 SCHEMA: Final = "web_live_prices"
 _TABLE: Final = "web_live_prices"

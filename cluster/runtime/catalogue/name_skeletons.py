@@ -10,7 +10,7 @@ from typing import Final
 from blake3 import blake3
 
 from quorumbook.client.history.database import Row, Transaction
-from quorumbook.cluster.parsing.look_alikes import skeleton
+from quorumbook.cluster.runtime.parsing.look_alikes import skeleton
 
 SCHEMA: Final = "web_name_skeletons"
 TABLE: Final = "web_name_skeletons"

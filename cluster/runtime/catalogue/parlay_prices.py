@@ -8,8 +8,8 @@ from enum import StrEnum, auto
 from math import prod
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, PRICE_SCALE
 
 LEGS_LEAST: Final = 2

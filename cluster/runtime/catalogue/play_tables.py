@@ -9,7 +9,7 @@ import secrets
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.runtime.catalogue.store import now_ms
 
 SCHEMA: Final = "web_play"
 DEFAULT_GRANT: Final = 1_000_000_000

@@ -8,8 +8,8 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.catalogue.moderation_tables import Request
-from quorumbook.cluster.parsing.titles import TITLE_CHARACTERS_MAX
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
+from quorumbook.cluster.runtime.parsing.titles import TITLE_CHARACTERS_MAX
 from quorumbook.node.domain.identifiers import NAME_SIZE
 
 ANSWERS_MAX: Final = 20

@@ -16,9 +16,9 @@ from quorumbook.client.history.past_books import created_ns
 from quorumbook.client.history.positions import read_costs_at
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue.play_tables import SCHEMA
-from quorumbook.cluster.catalogue.season_boundaries import Boundary
-from quorumbook.cluster.catalogue.store import now_ms
+from quorumbook.cluster.runtime.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.season_boundaries import Boundary
+from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.node.domain.terms import RESOLVED, VOIDED
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -6,8 +6,8 @@ from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.catalogue.reward_tables import SCHEMA
-from quorumbook.cluster.catalogue.reward_terms import LEAST, Settings, read_settings
+from quorumbook.cluster.runtime.catalogue.reward_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.reward_terms import LEAST, Settings, read_settings
 
 Kind = Literal["liquidity", "referral", "refund"]
 _IS_FINAL: Final = f"until_ns = day_ns + {DAY_NS}"

@@ -12,7 +12,7 @@ from msgspec import Meta, Struct
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.catalogue.reward_tables import has_tables
+from quorumbook.cluster.runtime.catalogue.reward_tables import has_tables
 from quorumbook.node.domain.terms import CLOSED, RESOLVED, VOIDED
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 

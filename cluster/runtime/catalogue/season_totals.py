@@ -14,8 +14,8 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.positions import PROFIT_BEFORE_FIRST
 from quorumbook.client.history.profits import read_standings
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.catalogue.refunds import refunded_before
-from quorumbook.cluster.catalogue.season_boundaries import (
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_before
+from quorumbook.cluster.runtime.catalogue.season_boundaries import (
     Boundary,
     advance,
     is_recorded,

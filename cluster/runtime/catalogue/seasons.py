@@ -11,12 +11,12 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.catalogue.play_tables import SCHEMA
-from quorumbook.cluster.catalogue.refunds import refunded_totals
-from quorumbook.cluster.catalogue.season_boundaries import add_boundary, unsaved_boundaries
-from quorumbook.cluster.catalogue.season_totals import read_page, save_page, totals_at
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.parsing.joiners import without_joiners
+from quorumbook.cluster.runtime.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals
+from quorumbook.cluster.runtime.catalogue.season_boundaries import add_boundary, unsaved_boundaries
+from quorumbook.cluster.runtime.catalogue.season_totals import read_page, save_page, totals_at
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
 
 NAME_CHARACTERS_MAX: Final = 40
 

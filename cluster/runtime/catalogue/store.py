@@ -14,7 +14,7 @@ from quorumbook.client.history.database import (
     WaitLimits,
 )
 from quorumbook.client.history.driver import read_versions
-from quorumbook.cluster.catalogue import (
+from quorumbook.cluster.runtime.catalogue import (
     change_log,
     heartbeats,
     key_uses,

@@ -12,7 +12,7 @@ from blake3 import blake3
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.parsing.titles import check_title
+from quorumbook.cluster.runtime.parsing.titles import check_title
 from quorumbook.node.domain.terms import MarketState
 
 LOST: Final = "lost"

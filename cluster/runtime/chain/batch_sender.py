@@ -6,11 +6,11 @@ from eth_account import Account
 from eth_typing import ChecksumAddress
 from hexbytes import HexBytes
 
-from quorumbook.cluster.chain.node_errors import TooLargeError
-from quorumbook.cluster.chain.rpc_nodes import RpcNodes, View
-from quorumbook.cluster.chain.sender import Sender, Transaction
-from quorumbook.cluster.chain.steps import run_async
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.node_errors import TooLargeError
+from quorumbook.cluster.runtime.chain.rpc_nodes import RpcNodes, View
+from quorumbook.cluster.runtime.chain.sender import Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import run_async
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
 
 
 class BatchSender:

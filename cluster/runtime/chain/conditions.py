@@ -2,9 +2,9 @@
 
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps, number_of, result_of
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of, result_of
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.runtime.output.visible_text import visible
 from quorumbook.contracts import reverts
 from quorumbook.contracts.providers.answers import is_revert
 

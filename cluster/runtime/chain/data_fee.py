@@ -9,7 +9,7 @@ from typing import Final
 
 from eth_abi.abi import decode, encode
 
-from quorumbook.cluster.chain.steps import Call, Steps, result_of
+from quorumbook.cluster.runtime.chain.steps import Call, Steps, result_of
 from quorumbook.node.wallet.keccak import keccak
 
 ARBITRUM_CHAINS: Final = frozenset({42_161, 42_170, 421_614})

@@ -10,10 +10,10 @@ from eth_typing import ChecksumAddress
 from web3 import Web3
 from web3.exceptions import Web3Exception
 
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.sender import Transaction
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.sender import Transaction
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 from quorumbook.contracts import deploy, explorer_input
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.contracts.deploy import WITHDRAWAL_DELAY_S, Deployed, DeploymentRefusedError, Terms

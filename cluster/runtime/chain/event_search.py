@@ -7,8 +7,8 @@ from typing import Any, Final, NamedTuple
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View, call
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError, View, call
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 from quorumbook.contracts.json_rpc import Answer
 from quorumbook.contracts.reduced_limit import RETRY_SECONDS
 

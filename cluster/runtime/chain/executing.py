@@ -9,14 +9,14 @@ from weakref import WeakKeyDictionary
 from eth_account.signers.local import LocalAccount
 from web3 import Web3
 
-from quorumbook.cluster.chain.sender import (
+from quorumbook.cluster.runtime.chain.sender import (
     IN_FLIGHT_MAX,
     Receipt,
     Sender,
     Transaction,
     UnknownOutcomeError,
 )
-from quorumbook.cluster.chain.steps import run
+from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from quorumbook.contracts.json_rpc import NodeError
 

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.chain.rpc_nodes import View, output_of
+from quorumbook.cluster.runtime.chain.rpc_nodes import View, output_of
 from quorumbook.node.wallet.keccak import keccak
 
 

@@ -4,9 +4,9 @@ from typing import Any, Final
 
 from web3.exceptions import ContractLogicError, Web3RPCError
 
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.output.visible_text import visible
 from quorumbook.contracts import reverts
 from quorumbook.contracts.json_rpc import Answer
 from quorumbook.contracts.providers.answers import is_revert

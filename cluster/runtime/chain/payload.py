@@ -6,8 +6,8 @@ from typing import Final, TypeVar
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, RefusedError
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, RefusedError
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 
 Item = TypeVar("Item")
 Amounts = tuple[tuple[int, int], ...]

@@ -10,14 +10,14 @@ from typing import Final, NamedTuple
 
 from eth_abi.abi import encode
 
-from quorumbook.cluster.chain.event_search import Event, logs_question, read_event
-from quorumbook.cluster.chain.payload import Amounts, read_prices
-from quorumbook.cluster.chain.steps import Steps, number_of, result_of, run
-from quorumbook.cluster.chain.typed_data import domain_separator, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, VaultReader
-from quorumbook.cluster.chain.wallet import call_vault
+from quorumbook.cluster.runtime.chain.event_search import Event, logs_question, read_event
+from quorumbook.cluster.runtime.chain.payload import Amounts, read_prices
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of, result_of, run
+from quorumbook.cluster.runtime.chain.typed_data import domain_separator, prices_digest_v2
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_reader import ASKED_AT_ONCE, VaultReader
+from quorumbook.cluster.runtime.chain.wallet import call_vault
 from quorumbook.contracts import artefacts, deploy
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.node.wallet.keccak import keccak

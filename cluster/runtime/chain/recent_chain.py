@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Any, Final, TypeVar, cast
 
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Batch,
     Chain,
     Depth,

@@ -9,8 +9,8 @@ from typing import Annotated, Any, Final, Literal, NamedTuple
 
 from msgspec import Meta, Struct
 
-from quorumbook.cluster.chain.steps import Call, Steps, result_of
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.runtime.chain.steps import Call, Steps, result_of
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 from quorumbook.node.wallet.signature import SignatureError, signer

@@ -8,16 +8,16 @@ paid the owner just the same.
 from collections.abc import Sequence
 from typing import Final, NamedTuple, TypeVar
 
-from quorumbook.cluster.chain.event_search import Event, EventSearch
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.relaying import contract_call, usdc_interface
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError, RpcNodes, View, output_of
-from quorumbook.cluster.chain.sender import Reserve, Sender, Transaction
-from quorumbook.cluster.chain.steps import Steps, number_of, run_async
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, ChainError, Depth, RefusedError
-from quorumbook.cluster.chain.vault_history import ENTERED
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, open_vault
+from quorumbook.cluster.runtime.chain.event_search import Event, EventSearch
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.relaying import contract_call, usdc_interface
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError, RpcNodes, View, output_of
+from quorumbook.cluster.runtime.chain.sender import Reserve, Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of, run_async
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, ChainError, Depth, RefusedError
+from quorumbook.cluster.runtime.chain.vault_history import ENTERED
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_reader import ASKED_AT_ONCE, open_vault
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.contracts import deploy
 from quorumbook.contracts.addresses import checksummed

@@ -9,11 +9,11 @@ from typing import Final
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.chain.event_search import Event, logs_question, read_event
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View
-from quorumbook.cluster.chain.typed_data import batch_digest
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Batch, Header
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.event_search import Event, logs_question, read_event
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError, View
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, Batch, Header
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 from quorumbook.node.wallet.keccak import keccak
 
 CHUNKS_AT_ONCE: Final = 8

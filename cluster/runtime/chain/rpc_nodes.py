@@ -10,10 +10,15 @@ from web3 import AsyncWeb3
 from web3.exceptions import Web3Exception, Web3RPCError
 from web3.types import BlockData
 
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.steps import Steps, run_async
-from quorumbook.cluster.chain.vault_chain import ChainError, Depth, RefusedError, UnconfirmedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.steps import Steps, run_async
+from quorumbook.cluster.runtime.chain.vault_chain import (
+    ChainError,
+    Depth,
+    RefusedError,
+    UnconfirmedError,
+)
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.contracts.json_rpc import Answer, NodeError
 from quorumbook.contracts.providers import comparison

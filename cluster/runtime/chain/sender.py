@@ -14,10 +14,10 @@ from typing import Final, NamedTuple
 
 from eth_account.signers.local import LocalAccount
 
-from quorumbook.cluster.chain import node_errors
-from quorumbook.cluster.chain.data_fee import data_gas
-from quorumbook.cluster.chain.node_errors import TooLargeError, explain_answer
-from quorumbook.cluster.chain.sending.gas_offers import (
+from quorumbook.cluster.runtime.chain import node_errors
+from quorumbook.cluster.runtime.chain.data_fee import data_gas
+from quorumbook.cluster.runtime.chain.node_errors import TooLargeError, explain_answer
+from quorumbook.cluster.runtime.chain.sending.gas_offers import (
     Attempt,
     InsufficientGasFundsError,
     Reserve,
@@ -26,14 +26,14 @@ from quorumbook.cluster.chain.sending.gas_offers import (
     outbidding,
     repriced,
 )
-from quorumbook.cluster.chain.sending.transactions import (
+from quorumbook.cluster.runtime.chain.sending.transactions import (
     Receipt,
     Transaction,
     call_of,
     gas_limits,
     with_spare,
 )
-from quorumbook.cluster.chain.steps import (
+from quorumbook.cluster.runtime.chain.steps import (
     Answer,
     Call,
     Concurrent,
@@ -42,7 +42,7 @@ from quorumbook.cluster.chain.steps import (
     number_of,
     result_of,
 )
-from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_chain import GasTooExpensiveError, RefusedError
 from quorumbook.contracts.gas_price import GasPrice, highest_tip, usual_offer
 from quorumbook.contracts.json_rpc import NodeError
 

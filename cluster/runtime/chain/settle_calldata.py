@@ -8,9 +8,9 @@ a sender could make the vault's history unreadable.
 from collections.abc import Iterator
 from typing import Final
 
-from quorumbook.cluster.chain.typed_data import batch_digest
-from quorumbook.cluster.chain.vault_chain import Batch, Header
-from quorumbook.cluster.chain.vault_interface import SELECTOR_SIZE, vault_interface
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest
+from quorumbook.cluster.runtime.chain.vault_chain import Batch, Header
+from quorumbook.cluster.runtime.chain.vault_interface import SELECTOR_SIZE, vault_interface
 
 _WORD: Final = 32
 _HEADER_WORDS: Final = 7

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_chain import Header
 from quorumbook.node.wallet.keccak import keccak
 
 _DOMAIN: Final = keccak(

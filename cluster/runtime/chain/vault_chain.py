@@ -5,7 +5,7 @@ from typing import Final, Literal, Protocol
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_versions import (
+from quorumbook.cluster.runtime.chain.vault_versions import (
     FALLBACK_REVISION,
     Contract,
     VaultV3,

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.steps import Steps
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 
 _WIDTHS: Final = (1 << 62, 10_000, 2_000, 500, 10)
 """Numbers of blocks to ask for. Providers allow all, or one of the others."""

@@ -7,18 +7,18 @@ from typing import Any, Final
 from eth_typing import ChecksumAddress
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.chain.event_search import (
+from quorumbook.cluster.runtime.chain.event_search import (
     EventSearch,
     Numbered,
     logs_question,
     read_event,
 )
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError, View
-from quorumbook.cluster.chain.settle_calldata import find_batch, possible_batches
-from quorumbook.cluster.chain.typed_data import domain_separator, entry_hash
-from quorumbook.cluster.chain.vault_chain import Batch, Entry, SettledPart
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError, View
+from quorumbook.cluster.runtime.chain.settle_calldata import find_batch, possible_batches
+from quorumbook.cluster.runtime.chain.typed_data import domain_separator, entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import Batch, Entry, SettledPart
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 from quorumbook.contracts.json_rpc import NodeError
 
 _TRANSACTIONS_AT_ONCE: Final = 10  # each of up to 95,000 bytes

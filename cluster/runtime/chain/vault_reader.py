@@ -10,10 +10,10 @@ from eth_abi.exceptions import DecodingError
 from web3.exceptions import ContractLogicError
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import FALLBACK_REVISION, Contract, contract_of
-from quorumbook.cluster.chain.wallet import call_vault
-from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import FALLBACK_REVISION, Contract, contract_of
+from quorumbook.cluster.runtime.chain.wallet import call_vault
+from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
 from quorumbook.contracts import deploy
 
 if TYPE_CHECKING:

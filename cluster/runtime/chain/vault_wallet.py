@@ -8,14 +8,14 @@ from eth_utils.address import to_checksum_address
 
 from quorumbook.client.commands.depositing import Call, deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.node_errors import TooLargeError
-from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX, Receipt, Sender, Transaction
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.chain.vault_interface import Interface
-from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.chain.wallet import send
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.node_errors import TooLargeError
+from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX, Receipt, Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import Interface
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.runtime.chain.wallet import send
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
 
 if TYPE_CHECKING:
     from eth_account.signers.local import LocalAccount
@@ -30,7 +30,7 @@ def deploy_development_vault(
     url: str, signers: Sequence[str], version: int, withdrawal_delay: int | None = None
 ) -> DeployedVault:
     """Put USDC that anybody may mint, and a vault of a version, on a development chain."""
-    from quorumbook.cluster.chain.deployment import deploy_usdc, deploy_vault
+    from quorumbook.cluster.runtime.chain.deployment import deploy_usdc, deploy_vault
     from quorumbook.contracts import deploy
     from quorumbook.contracts.devchain.accounts import development_keys
 
@@ -138,7 +138,7 @@ def send(
     Without `gas` the node estimates it. Raises DeploymentRefusedError, RefusedError, ChainError,
     NodeError.
     """
-    from quorumbook.cluster.chain.executing import execute
-    from quorumbook.cluster.chain.sender import Transaction
+    from quorumbook.cluster.runtime.chain.executing import execute
+    from quorumbook.cluster.runtime.chain.sender import Transaction
 
     execute(web3, sender, [Transaction(to, data, gas, value) for data in calls])

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Protocol
 
-from quorumbook.cluster.chain.vault_chain import Depth, Entry, RootChain
+from quorumbook.cluster.runtime.chain.vault_chain import Depth, Entry, RootChain
 
 
 class InboxHash(NamedTuple):

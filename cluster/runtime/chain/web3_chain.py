@@ -9,23 +9,26 @@ import msgspec
 from eth_typing import ChecksumAddress
 from eth_utils.address import to_checksum_address
 
-from quorumbook.cluster.chain import event_search, typed_data
-from quorumbook.cluster.chain.batch_sender import BatchSender
-from quorumbook.cluster.chain.conditions import Conditions, read_conditions
-from quorumbook.cluster.chain.funds import Funds, read_funds
-from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction, find_transactions
-from quorumbook.cluster.chain.lookups.freeze import confirming_urls, read_freeze
-from quorumbook.cluster.chain.lookups.inbox_reader import InboxReader
-from quorumbook.cluster.chain.root_history import CHUNKS_AT_ONCE, RootHistory
-from quorumbook.cluster.chain.rpc_nodes import (
+from quorumbook.cluster.runtime.chain import event_search, typed_data
+from quorumbook.cluster.runtime.chain.batch_sender import BatchSender
+from quorumbook.cluster.runtime.chain.conditions import Conditions, read_conditions
+from quorumbook.cluster.runtime.chain.funds import Funds, read_funds
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
+    BatchTransaction,
+    find_transactions,
+)
+from quorumbook.cluster.runtime.chain.lookups.freeze import confirming_urls, read_freeze
+from quorumbook.cluster.runtime.chain.lookups.inbox_reader import InboxReader
+from quorumbook.cluster.runtime.chain.root_history import CHUNKS_AT_ONCE, RootHistory
+from quorumbook.cluster.runtime.chain.rpc_nodes import (
     BEHIND_MAX,
     BadNodeError,
     RpcNodes,
     View,
     output_of,
 )
-from quorumbook.cluster.chain.steps import run_async
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.steps import run_async
+from quorumbook.cluster.runtime.chain.vault_chain import (
     ROOT_VERSION,
     Batch,
     ChainError,
@@ -37,9 +40,9 @@ from quorumbook.cluster.chain.vault_chain import (
     SettledPart,
     VaultSettings,
 )
-from quorumbook.cluster.chain.vault_history import VaultHistory
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import Contract, contract_of
+from quorumbook.cluster.runtime.chain.vault_history import VaultHistory
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import Contract, contract_of
 from quorumbook.config.settler import FEE_MAX, LOGS_RANGE, TIMEOUT_MS
 from quorumbook.contracts.providers.health import Health
 from quorumbook.node.wallet.keccak import keccak

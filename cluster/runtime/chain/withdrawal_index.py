@@ -5,9 +5,9 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps, number_of
-from quorumbook.cluster.chain.vault_events import VaultEvent, find_events
-from quorumbook.cluster.chain.withdrawal_queue import PAGE, Queued, WithdrawalReader
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of
+from quorumbook.cluster.runtime.chain.vault_events import VaultEvent, find_events
+from quorumbook.cluster.runtime.chain.withdrawal_queue import PAGE, Queued, WithdrawalReader
 
 PAID_SECONDS: Final = 86_400
 """A paid withdrawal is kept for so long after it has become payable."""

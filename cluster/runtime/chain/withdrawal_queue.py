@@ -4,13 +4,13 @@ import time
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps, number_of, result_of, run
-from quorumbook.cluster.chain.vault_events import find_events
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of, result_of, run
+from quorumbook.cluster.runtime.chain.vault_events import find_events
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
 
 PAGE: Final = 100
 """Withdrawals in one request. Providers limit the calls in one, some to 100."""

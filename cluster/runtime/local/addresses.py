@@ -3,9 +3,9 @@
 import errno
 import socket
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.process_table import describe, listener
-from quorumbook.cluster.local.status import find_other_processes
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.process_table import describe, listener
+from quorumbook.cluster.runtime.local.status import find_other_processes
 from quorumbook.config import Endpoint
 
 

@@ -25,9 +25,9 @@ from cryptography.hazmat.primitives.serialization import (
 )
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from quorumbook.cluster.local.placement import nodes_elsewhere
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.placement import nodes_elsewhere
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import Member
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS, peer_name

@@ -6,10 +6,10 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.process_table import lock_owner, start_time
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.process_table import lock_owner, start_time
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
-_ROOT: Final = Path(__file__).resolve().parents[2]
+_ROOT: Final = Path(__file__).resolve().parents[3]
 _PACKAGES: Final = ("node", "client", "cluster", "config", "contracts")
 _OTHER_FILES: Final = ("node/**/*.so", "config/requirements/*", "cluster/web/page/dist/*")
 

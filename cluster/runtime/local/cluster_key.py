@@ -12,11 +12,11 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final, Literal
 
-from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER
-from quorumbook.cluster.local.deployment import CLUSTER_KEY, CLUSTER_KEY_SIZE, IDENTITY_SEAL
-from quorumbook.cluster.local.placement import nodes_elsewhere
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.certificates import AUTHORITY_FOLDER
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY, CLUSTER_KEY_SIZE, IDENTITY_SEAL
+from quorumbook.cluster.runtime.local.placement import nodes_elsewhere
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import Member
 from quorumbook.config.sealed_files import read_unsealed
 

@@ -22,21 +22,21 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.client.local_cluster import authorities_in
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.node_settings import members_toml as members_toml  # noqa: PLC0414 - a released name
-from quorumbook.cluster.local.node_settings import node_toml
-from quorumbook.cluster.local.own_key import own_key_file
-from quorumbook.cluster.local.ownership import keep_owner_of_new_cluster
-from quorumbook.cluster.local.placement import (
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.node_settings import members_toml as members_toml  # noqa: PLC0414 - a released name
+from quorumbook.cluster.runtime.local.node_settings import node_toml
+from quorumbook.cluster.runtime.local.own_key import own_key_file
+from quorumbook.cluster.runtime.local.ownership import keep_owner_of_new_cluster
+from quorumbook.cluster.runtime.local.placement import (
     has_own_files,
     is_spread,
     is_there,
     machines_of,
     nodes_elsewhere,
 )
-from quorumbook.cluster.local.process_table import lock_holder
-from quorumbook.cluster.local.secret_files import create, make_folder, sync_folder
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.process_table import lock_holder
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder, sync_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, NodeConfig, key_files, load_node, load_profile
 from quorumbook.config.locked_files import lock_key, locked_public_key
 from quorumbook.config.text_files import read_text
@@ -149,7 +149,7 @@ class Deployment:
     def running(self, number: int) -> int | None:
         """Return the id of the process that has the node's data folder locked, or None.
 
-        For display only: `cluster.local.processes.signal_node` reaches the right process.
+        For display only: `cluster.runtime.local.processes.signal_node` reaches the right process.
         """
         return lock_holder(self.lock_file(number))
 
@@ -365,7 +365,7 @@ def _fill(draft: Path, plan: Plan, members: tuple[Member, ...], limits: tuple[in
         )
         _write_node(draft / f"node-{member.number}", settings, genesis, cluster_key)
     if plan.peer_tls or plan.client_tls:
-        from quorumbook.cluster.local.certificates import Certificates
+        from quorumbook.cluster.runtime.local.certificates import Certificates
 
         Certificates(draft, members).make()
     sync_folder(draft)

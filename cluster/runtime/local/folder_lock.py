@@ -12,9 +12,9 @@ from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.process_table import describe, lock_owner
-from quorumbook.cluster.local.secret_files import sync_folder
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.local.process_table import describe, lock_owner
+from quorumbook.cluster.runtime.local.secret_files import sync_folder
+from quorumbook.cluster.runtime.output.console import print_lines
 
 _held: "Final[set[tuple[int, int, int]]]" = set()
 """Thread, device and inode of the folders that this process has locked."""

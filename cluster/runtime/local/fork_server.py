@@ -24,13 +24,16 @@ from typing import Any, Final
 
 LATE_IMPORTS: Final[dict[tuple[str, ...], tuple[str, ...]]] = {
     ("settlement", "devchain"): ("quorumbook.contracts.devchain.server", "eth_account.hdaccount"),
-    ("settlement", "run"): ("quorumbook.cluster.settlement.settler.running",),
-    ("history", "record"): ("quorumbook.cluster.history.running",),
-    ("web", "run"): ("quorumbook.cluster.web.server", "quorumbook.contracts.node_provider"),
+    ("settlement", "run"): ("quorumbook.cluster.services.settlement.settler.running",),
+    ("history", "record"): ("quorumbook.cluster.services.history.running",),
+    ("web", "run"): (
+        "quorumbook.cluster.services.web.server",
+        "quorumbook.contracts.node_provider",
+    ),
 }
 """What commands import only when they run. If a module is missing here, the start is slower."""
 _SERVER: Final = f"from {__name__} import serve; serve()"
-_PROGRAM: Final = "from quorumbook.cluster.app import main; main()"
+_PROGRAM: Final = "from quorumbook.cluster.cli.app import main; main()"
 _SPARE_BYTES: Final = 100
 """How much longer than the first command line a later one may be."""
 _MESSAGE_BYTES: Final = 1 << 16
@@ -59,7 +62,7 @@ class ForkServer:
 
     def import_ahead(self, words: Sequence[str]) -> None:
         """If the server runs, let it begin to import what a command needs."""
-        modules = ["quorumbook.cluster.app", f"quorumbook.cluster.commands.{words[0]}"]
+        modules = ["quorumbook.cluster.cli.app", f"quorumbook.cluster.cli.commands.{words[0]}"]
         self._import([*modules, *LATE_IMPORTS.get(tuple(words[:2]), ())])
 
     def call(

@@ -10,12 +10,12 @@ import msgspec
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
-from quorumbook.cluster.local import spare_certificates
-from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Certificates
-from quorumbook.cluster.local.cluster_key import ClusterKey, Step, take_step
-from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, Deployment
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local import spare_certificates
+from quorumbook.cluster.runtime.local.certificates import AUTHORITY_FOLDER, Certificates
+from quorumbook.cluster.runtime.local.cluster_key import ClusterKey, Step, take_step
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY_SIZE, Deployment
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS
 
 _WAITING: Final = "waiting-"

@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 import msgspec
 from prometheus_client.parser import text_string_to_metric_families
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.status import NodeStatus, fetch
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.status import NodeStatus, fetch
 from quorumbook.config import Member
 
 STAGES: Final = ("waiting", "quorum", "apply", "reply", "total")

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 KEY_VARIABLE: Final = "QUORUMBOOK_AS"
 _SENDING: Final = ("operator.key", "keys/stopper.key")

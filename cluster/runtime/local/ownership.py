@@ -13,9 +13,9 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.local.root_files import give_to_programs, is_service_user
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.root_files import give_to_programs, is_service_user
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.folder_owner import FolderOwner, other_owner
 
 _SIGNS: Final = ("node-[1-9]*", "settler-[1-9]*", "node.toml", "settler.toml", "web.toml")

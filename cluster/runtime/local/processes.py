@@ -10,24 +10,24 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.addresses import addresses_in_use, is_free
-from quorumbook.cluster.local.deployment import CLUSTER_KEY, Deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.local.ownership import program_owner
-from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
-from quorumbook.cluster.local.programs import Program
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.local.signals import end_on_sigterm, postponed, undisturbed, unwind
-from quorumbook.cluster.local.status import (
+from quorumbook.cluster.runtime.local.addresses import addresses_in_use, is_free
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY, Deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.ownership import program_owner
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError, signal_lock_holder
+from quorumbook.cluster.runtime.local.programs import Program
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm, postponed, undisturbed, unwind
+from quorumbook.cluster.runtime.local.status import (
     NodeStatus,
     fetch_status,
     find_other_processes,
     other_process_at,
     poll_status,
 )
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.node.folder_owner import acting_as
 from quorumbook.node.huge_pages import huge_page_variables
 from quorumbook.node.tls.files import FOLDER

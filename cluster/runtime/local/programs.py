@@ -11,7 +11,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.process_table import (
+from quorumbook.cluster.runtime.local.process_table import (
     UnseenProcessError,
     environment_of,
     lock_holder,
@@ -42,7 +42,7 @@ class Program(msgspec.Struct, frozen=True):
     def own() -> "Program":
         """Return the program that this process runs."""
         path = os.environ.get(_PATH, "")
-        folder = Path(__file__).resolve().parents[2]
+        folder = Path(__file__).resolve().parents[3]
         if sys.path and not sys.flags.safe_path and Path(sys.path[0]).resolve() == folder:
             path = _joined(str(folder), path)  # `python -m quorumbook.cluster` in a checkout.
         return Program(sys.executable, _PACKAGE, path)

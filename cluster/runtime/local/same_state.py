@@ -8,16 +8,16 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import (
     LEADER_SECONDS_MAX,
     POLL_SECONDS,
     PROGRESS_SECONDS,
     last_error_line,
 )
-from quorumbook.cluster.local.status import NodeStatus, poll_status
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _DIFFERENT: Final = 10
 """So many different digests, and no equal one, mean different states.

@@ -6,7 +6,7 @@ the folder is synced, because a running node may read the file at once.
 
 from pathlib import Path
 
-from quorumbook.cluster.local.ownership import hand_over
+from quorumbook.cluster.runtime.local.ownership import hand_over
 from quorumbook.config.durable_files import make_folder, sync_folder, write_new, write_whole
 
 __all__ = ["create", "make_folder", "replace", "sync_folder"]

@@ -16,16 +16,16 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.fork_server import ForkServer
-from quorumbook.cluster.local.ownership import program_owner
-from quorumbook.cluster.local.process_table import (
+from quorumbook.cluster.runtime.local.fork_server import ForkServer
+from quorumbook.cluster.runtime.local.ownership import program_owner
+from quorumbook.cluster.runtime.local.process_table import (
     UnseenProcessError,
     lock_holder,
     signal_lock_holder,
 )
-from quorumbook.cluster.local.programs import Program, Running
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.programs import Program, Running
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.folder_owner import acting_as
 from quorumbook.node.watchdog import ALIVE_FILE, ALIVE_VARIABLE
 
@@ -33,12 +33,12 @@ STOP_SECONDS_MAX: Final = 15.0
 _LOCK: Final = "process.lock"
 _POLL_SECONDS: Final = 0.05
 _PROGRAM: Final = (
-    "import gc, os; os.pwrite({lock}, str(os.getpid()).encode(), 0); gc.set_threshold(50_000); "
-    "from {app} import main; main()"
+    "import os; os.pwrite({lock}, str(os.getpid()).encode(), 0); "
+    "from quorumbook.cluster.__main__ import main; main()"
 )
-"""The process writes its own number into the lock file.
+"""The process writes its own number into the lock file. Its parent may be killed before it could.
 
-Its parent may be killed before it could. `cluster/__main__.py` explains the threshold.
+It may run another release, and all have this entry point.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
 _children: "Final[list[subprocess.Popen[bytes]]]" = []
@@ -136,7 +136,7 @@ def _start(
             [
                 program.python,
                 "-c",
-                _PROGRAM.format(lock=lock, app=program.module("cluster.app")),
+                _PROGRAM.format(lock=lock),
                 *side.words,
             ],
             stdin=subprocess.DEVNULL,

@@ -12,7 +12,7 @@ from typing import Final
 import msgspec
 from cryptography.x509 import load_pem_x509_certificate
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
 

@@ -5,7 +5,7 @@ from typing import Annotated, Final
 
 import msgspec
 
-from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.config import Member
 from quorumbook.config.outgoing.blocking import fetch_internal
 

@@ -1,7 +1,7 @@
 """Warns about nodes whose settings cannot be read. Commands for the other nodes still work."""
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 def warn_unreadable(deployment: Deployment) -> None:

@@ -16,8 +16,8 @@ from typing import Any, Final
 
 import orjson
 
-from quorumbook.cluster.output import failure
-from quorumbook.cluster.output.visible_text import visible, visible_json
+from quorumbook.cluster.runtime.output import failure
+from quorumbook.cluster.runtime.output.visible_text import visible, visible_json
 
 CURRENCY_FILE: Final = "currency"
 """In a cluster's folder. It names the play money."""
@@ -45,7 +45,7 @@ def print_table(title: str, columns: Sequence[str], rows: Iterable[Sequence[obje
     In a terminal, long text is folded. If that is not enough, commands with `--wide` leave out
     the last columns. Files and pipes get all columns, and one line for each row.
     """
-    from quorumbook.cluster.output.tables import laid_out, output_width
+    from quorumbook.cluster.runtime.output.tables import laid_out, output_width
 
     wide = WIDE.get()
     cells = [[_cell(value) for value in row] for row in rows]

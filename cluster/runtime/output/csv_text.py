@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from quorumbook.cluster.output.history_codes import code_name, codes_of
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.history_codes import code_name, codes_of
+from quorumbook.cluster.runtime.output.times import at_text
 
 DIGITS_MOST: Final = 15
 _FORMULA_STARTS: Final = frozenset("=+-@|%\t\r\n\uff1d\uff0b\uff0d\uff20")

@@ -7,7 +7,7 @@ import json
 import sys
 from typing import Final
 
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.output.visible_text import visible
 
 FAILED: Final = 1
 VOTE_COUNTED: Final = 3

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from quorumbook.cluster.output.console import price, shares, usdc
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.domain.units import PRICE_SCALE
 

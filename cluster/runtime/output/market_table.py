@@ -4,8 +4,8 @@ from typing import Any
 
 from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
-from quorumbook.cluster.output.console import price, shares, usdc
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

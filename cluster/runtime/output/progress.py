@@ -6,8 +6,8 @@ import time
 from types import TracebackType
 from typing import Final, Self
 
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.visible_text import visible
 
 _TERMINAL_SECONDS: Final = 0.1
 _LINE_SECONDS: Final = 15.0

@@ -4,7 +4,7 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.node.domain.identifiers import NAME_SIZE
 
 TITLE_CHARACTERS_MAX: Final = 300

@@ -4,7 +4,7 @@ import re
 from decimal import Decimal
 from typing import Final
 
-from quorumbook.cluster.parsing.ambiguity import AmbiguousError
+from quorumbook.cluster.runtime.parsing.ambiguity import AmbiguousError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _SPELLINGS: Final = {

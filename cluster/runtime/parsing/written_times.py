@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo, available_timezones
 
 from dateutil import parser
 
-from quorumbook.cluster.parsing.ambiguity import AmbiguousError
+from quorumbook.cluster.runtime.parsing.ambiguity import AmbiguousError
 
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _SHEET_EPOCH: Final = datetime(1899, 12, 30)  # noqa: DTZ001 - spreadsheets have no zones

@@ -11,7 +11,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
 
 FOLDER: Final = "backup"
 PROGRESS_FILE: Final = "progress.json"

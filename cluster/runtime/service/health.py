@@ -8,7 +8,7 @@ from prometheus_client import CollectorRegistry, make_wsgi_app, start_http_serve
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.service.steps import why_stuck
+from quorumbook.cluster.runtime.service.steps import why_stuck
 from quorumbook.node.watchdog import stalled_seconds
 
 _HUNG_SECONDS: Final = 120.0

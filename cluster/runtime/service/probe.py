@@ -5,8 +5,8 @@ from typing import Final
 
 import orjson
 
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS
-from quorumbook.cluster.output.visible_text import visible
+from quorumbook.cluster.runtime.local.status import TIMEOUT_SECONDS
+from quorumbook.cluster.runtime.output.visible_text import visible
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch_internal
 

@@ -9,11 +9,11 @@ from wsgiref.types import WSGIApplication
 
 import structlog
 
-from quorumbook.cluster.service.health import Figures, serve
-from quorumbook.cluster.service.log_rotation import reopen_on_signal
-from quorumbook.cluster.service.memory import keep_freeing_memory
-from quorumbook.cluster.service.provider_metrics import ProviderMetrics
-from quorumbook.cluster.service.steps import StepMetrics
+from quorumbook.cluster.runtime.service.health import Figures, serve
+from quorumbook.cluster.runtime.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.runtime.service.memory import keep_freeing_memory
+from quorumbook.cluster.runtime.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.runtime.service.steps import StepMetrics
 from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.stop_signals import stopping_with

@@ -16,7 +16,7 @@ from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.tls import client_context
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.runtime.local.deployment import read_key
 
 SILENCE_SECONDS: float = 60.0
 """Without a byte from a node: while a transaction takes long, nothing is read."""

@@ -18,12 +18,12 @@ from quorumbook.client.errors import (
 )
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.local.own_key import own_key_file, substitute_advice
-from quorumbook.cluster.local.status import why_unserved
-from quorumbook.cluster.output.error_hints import advised
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError, reason_of
-from quorumbook.cluster.venue.votes import id_text, waiting_commands
+from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
+from quorumbook.cluster.runtime.local.own_key import own_key_file, substitute_advice
+from quorumbook.cluster.runtime.local.status import why_unserved
+from quorumbook.cluster.runtime.output.error_hints import advised
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError, reason_of
+from quorumbook.cluster.runtime.venue.votes import id_text, waiting_commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.refusals import Refusal
 

@@ -1,7 +1,7 @@
 """Checks the number in a leader's reply, before more commands are signed for it."""
 
 from quorumbook.client import Client
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.terms import MarketState
 
 

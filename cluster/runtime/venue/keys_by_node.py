@@ -8,8 +8,8 @@ from typing import Final, TypeVar
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.venue.clients import OPERATOR, find_access
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.venue.clients import OPERATOR, find_access
 
 _T = TypeVar("_T")
 _SECONDS: Final = 30

@@ -4,7 +4,7 @@ import struct
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain import commands, since
 from quorumbook.node.domain.limits import Limit
 

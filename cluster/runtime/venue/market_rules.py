@@ -7,7 +7,7 @@ from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Scope
 from quorumbook.node.protocol.refusals import Refusal

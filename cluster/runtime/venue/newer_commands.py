@@ -1,7 +1,7 @@
 """Says which rules a command needs, before the exchange rejects it as unknown."""
 
 from quorumbook.client import Client
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.command_senders import COMMAND_SINCE
 
 

@@ -9,8 +9,8 @@ import unicodedata
 from typing import Final
 
 from quorumbook.client import Client
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.deposits import credit, open_account
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.deposits import credit, open_account
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 
 MARK_ACCOUNT: Final = 1

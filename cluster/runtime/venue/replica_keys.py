@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from quorumbook.client import Client
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
 from quorumbook.node.confirmation.restores import read_restore
 from quorumbook.node.domain.terms import Role

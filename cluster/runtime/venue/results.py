@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.roles import has_rules, protection_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import has_rules, protection_of
 from quorumbook.node.domain import since
 from quorumbook.node.domain.event_results import void_prices
 from quorumbook.node.domain.terms import MarketState, ResolutionStage

@@ -11,10 +11,15 @@ from typing import Final, TypeVar
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord, ProtectionRecord
-from quorumbook.cluster.local.deployment import Deployment, ensure_key, open_deployment, read_key
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.venue.clients import OPERATOR, read, trade
-from quorumbook.cluster.venue.replica_keys import save_replica_keys
+from quorumbook.cluster.runtime.local.deployment import (
+    Deployment,
+    ensure_key,
+    open_deployment,
+    read_key,
+)
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
+from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
 from quorumbook.node.domain import since
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.terms import Role

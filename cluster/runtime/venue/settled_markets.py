@@ -7,9 +7,9 @@ from collections.abc import Awaitable
 from typing import Final
 
 from quorumbook.client import Client, RejectedError, Reply
-from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.console import price
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from quorumbook.client import Client, CommandRefusedError
-from quorumbook.cluster.local.status import NodeStatus
+from quorumbook.cluster.runtime.local.status import NodeStatus
 from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.protocol.refusals import Refusal
 

@@ -10,8 +10,8 @@ from blake3 import blake3
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.formats.voted_commands import FIELDS
 from quorumbook.client.record_types.key_records import KeyRecord, VoteRecord
-from quorumbook.cluster.output.console import price, shares, usdc
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType

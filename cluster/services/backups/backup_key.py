@@ -12,8 +12,8 @@ from typing import Final
 from blake3 import blake3
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import key_files
 
 CHANGED_MARK: Final = "backup-key-changed"

@@ -11,11 +11,11 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.cluster.backups.files import StoreError, is_address
-from quorumbook.cluster.backups.identity import Identity
-from quorumbook.cluster.backups.restore_point import read_point
-from quorumbook.cluster.backups.store import Store, new_store_id
-from quorumbook.cluster.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.services.backups.files import StoreError, is_address
+from quorumbook.cluster.services.backups.identity import Identity
+from quorumbook.cluster.services.backups.restore_point import read_point
+from quorumbook.cluster.services.backups.store import Store, new_store_id
 from quorumbook.node.audit.archive import key_fingerprint
 
 NEW_STORE_ADVICE: Final = "a restored cluster needs a new folder or prefix for its backups"

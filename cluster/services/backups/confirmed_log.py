@@ -11,8 +11,8 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.cluster.backups.statements import statement_files, statements_in
-from quorumbook.cluster.backups.store import DAMAGE, Store
+from quorumbook.cluster.services.backups.statements import statement_files, statements_in
+from quorumbook.cluster.services.backups.store import DAMAGE, Store
 from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.confirmation.statement import (
     NOWHERE,

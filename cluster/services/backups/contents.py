@@ -7,8 +7,8 @@ from typing import Final
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, DatabaseError, open_database
 from quorumbook.client.history.log_marks import read_mark
 from quorumbook.client.history.sqlite import SqliteDatabase
-from quorumbook.cluster.backups.web_tables import copy_tables, remove_tables_rows
-from quorumbook.cluster.local.secret_files import create
+from quorumbook.cluster.runtime.local.secret_files import create
+from quorumbook.cluster.services.backups.web_tables import copy_tables, remove_tables_rows
 from quorumbook.node.audit.archive import room_for_others
 
 TABLES_FILE: Final = "web.db"

@@ -10,13 +10,15 @@ from blake3 import blake3
 
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import check_cluster, read_mark
-from quorumbook.cluster.backups.contents import HISTORY_FILE, TABLES_FILE
-from quorumbook.cluster.backups.expiry import TABLES_COPIES_KEPT
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.replaying import Tell
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.backups.store import DAMAGE, Backup, Store, TablesCopy
-from quorumbook.cluster.backups.web_tables import (
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.runtime.local.secret_files import sync_folder
+from quorumbook.cluster.services.backups.contents import HISTORY_FILE, TABLES_FILE
+from quorumbook.cluster.services.backups.expiry import TABLES_COPIES_KEPT
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.replaying import Tell
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.backups.store import DAMAGE, Backup, Store, TablesCopy
+from quorumbook.cluster.services.backups.web_tables import (
     PICTURES,
     KeyCounts,
     count_keys,
@@ -24,8 +26,6 @@ from quorumbook.cluster.backups.web_tables import (
     revoke_keys_made_between,
     revoke_keys_of,
 )
-from quorumbook.cluster.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
-from quorumbook.cluster.local.secret_files import sync_folder
 from quorumbook.node.audit.archive import sync_file
 
 

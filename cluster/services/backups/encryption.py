@@ -12,8 +12,8 @@ from typing import Final
 from nacl import bindings as sodium
 from nacl.exceptions import CryptoError
 
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.backups.files import (
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.files import (
     Content,
     Files,
     ForgedFileError,

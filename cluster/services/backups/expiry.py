@@ -5,10 +5,10 @@ from contextlib import suppress
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.backups.contents import TABLES_FILE
-from quorumbook.cluster.backups.files import LockedFileError, StoredFile
-from quorumbook.cluster.backups.statements import statement_files
-from quorumbook.cluster.backups.store import (
+from quorumbook.cluster.services.backups.contents import TABLES_FILE
+from quorumbook.cluster.services.backups.files import LockedFileError, StoredFile
+from quorumbook.cluster.services.backups.statements import statement_files
+from quorumbook.cluster.services.backups.store import (
     BACKUPS,
     DAMAGE,
     Backup,

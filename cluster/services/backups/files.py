@@ -9,9 +9,9 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Final, Literal, NamedTuple
 
-from quorumbook.cluster.backups.mounts import require_mounted
-from quorumbook.cluster.local.secret_files import make_folder, sync_folder
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import make_folder, sync_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.mounts import require_mounted
 from quorumbook.node.audit.archive import write_in_steps
 
 Content = bytes | Path | Iterable[bytes]

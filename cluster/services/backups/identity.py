@@ -4,15 +4,15 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.backups.backup_key import FILE, BackupKey, name_of
-from quorumbook.cluster.backups.files import (
+from quorumbook.cluster.services.backups.backup_key import FILE, BackupKey, name_of
+from quorumbook.cluster.services.backups.files import (
     DamagedFileError,
     Files,
     ForgedFileError,
     MissingFileError,
     StoreError,
 )
-from quorumbook.cluster.backups.signatures import Signed
+from quorumbook.cluster.services.backups.signatures import Signed
 
 IDENTITY: Final = "store.json"
 _UNSIGNED_FORMAT: Final = 1

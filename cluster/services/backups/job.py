@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 import structlog
 
-from quorumbook.cluster.output.failure import reason_of
+from quorumbook.cluster.runtime.output.failure import reason_of
 
 _log = structlog.get_logger()
 

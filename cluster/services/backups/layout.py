@@ -20,7 +20,7 @@ import re
 from datetime import UTC, datetime
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
+from quorumbook.cluster.runtime.parsing.written_times import moment_of, nanoseconds_of
 from quorumbook.node.audit.archive import MANIFEST_NAME
 
 BACKUPS: Final = "backups"

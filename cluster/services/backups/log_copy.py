@@ -8,10 +8,10 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.backups.binding import NEW_STORE_ADVICE, StoreBinding
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.segment_check import SegmentCheck
-from quorumbook.cluster.backups.store import DAMAGE, Segment, Store, gaps_in, ranges_of
+from quorumbook.cluster.services.backups.binding import NEW_STORE_ADVICE, StoreBinding
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.segment_check import SegmentCheck
+from quorumbook.cluster.services.backups.store import DAMAGE, Segment, Store, gaps_in, ranges_of
 from quorumbook.node.audit.log_tail import JournalReplacedError, LogTail, hold_segments
 from quorumbook.node.audit.past_state import JournalEntry
 

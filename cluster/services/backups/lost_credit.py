@@ -4,9 +4,9 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.replaying import Start, Tell, entries_after, newest_start
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.replaying import Start, Tell, entries_after, newest_start
+from quorumbook.cluster.services.backups.store import Store
 from quorumbook.node.audit.past_state import PastState
 
 IsOnChain = Callable[[int, bytes], bool]

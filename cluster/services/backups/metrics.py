@@ -8,8 +8,8 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.backups.schedule import Schedule
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.backups.schedule import Schedule
 
 PREFIX: Final = "quorumbook_backup"
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 TABLE: Path = Path("/etc/fstab")
 _ESCAPES: Final = {r"\040": " ", r"\011": "\t", r"\134": "\\"}

@@ -4,10 +4,10 @@ import time
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.backups.priority import with_low_priority
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.status import NodeStatus, fetch_status
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.status import NodeStatus, fetch_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.priority import with_low_priority
 from quorumbook.node.audit.log_tail import LogTail
 
 _COMMIT_RECORD_SECONDS: Final = 30.0

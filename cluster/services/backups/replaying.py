@@ -7,8 +7,8 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.backups.files import ForgedFileError, StoreError
-from quorumbook.cluster.backups.store import DAMAGE, Backup, Segment, Store
+from quorumbook.cluster.services.backups.files import ForgedFileError, StoreError
+from quorumbook.cluster.services.backups.store import DAMAGE, Backup, Segment, Store
 from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import JournalEntry, PastState
 

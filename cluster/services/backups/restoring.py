@@ -8,20 +8,7 @@ from typing import Final, NamedTuple
 
 from blake3 import blake3
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.replaying import (
-    LogGapError,
-    Start,
-    Tell,
-    entries_after,
-    newest_start,
-)
-from quorumbook.cluster.backups.restore_point import RestorePoint, write_point
-from quorumbook.cluster.backups.statements import statement_files
-from quorumbook.cluster.backups.store import DAMAGE, Store
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.runtime.local.deployment import (
     CLUSTER_KEY,
     Plan,
     create_deployment,
@@ -29,9 +16,22 @@ from quorumbook.cluster.local.deployment import (
     open_deployment,
     remove_deployment,
 )
-from quorumbook.cluster.local.secret_files import make_folder, replace
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.replaying import (
+    LogGapError,
+    Start,
+    Tell,
+    entries_after,
+    newest_start,
+)
+from quorumbook.cluster.services.backups.restore_point import RestorePoint, write_point
+from quorumbook.cluster.services.backups.statements import statement_files
+from quorumbook.cluster.services.backups.store import DAMAGE, Store
 from quorumbook.node.audit.archive import is_running
 from quorumbook.node.audit.past_state import PastState, stamp_of
 from quorumbook.node.confirmation import replica_keys

@@ -12,7 +12,8 @@ from obstore import sign
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
-from quorumbook.cluster.backups.files import (
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.backups.files import (
     Content,
     Files,
     LockedFileError,
@@ -21,9 +22,8 @@ from quorumbook.cluster.backups.files import (
     StoreError,
     known_size,
 )
-from quorumbook.cluster.backups.s3_errors import Refusal, refusal_in
-from quorumbook.cluster.backups.s3_settings import S3Settings
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.backups.s3_errors import Refusal, refusal_in
+from quorumbook.cluster.services.backups.s3_settings import S3Settings
 from quorumbook.config.outgoing.messages import RequestError
 from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.config.outgoing.retries import FIRST_PAUSE_SECONDS, TRIES

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.backups.files import StoreError
+from quorumbook.cluster.services.backups.files import StoreError
 
 MACHINE_ROLE: Final = "QUORUMBOOK_S3_MACHINE_ROLE"
 KEYS: Final = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")

@@ -15,17 +15,25 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.age import Age
-from quorumbook.cluster.backups.contents import TABLES_FILE, Contents
-from quorumbook.cluster.backups.expiry import expire, expire_tables_copies, newest_with_tables
-from quorumbook.cluster.backups.job import Job
-from quorumbook.cluster.backups.log_copy import LogCopy
-from quorumbook.cluster.backups.priority import lower_priority
-from quorumbook.cluster.backups.statements import StatementCopy
-from quorumbook.cluster.backups.store import Backup, Store
-from quorumbook.cluster.backups.web_tables import copy_tables
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.backup_progress import BackupProgress, read_progress, write_progress
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.backup_progress import (
+    BackupProgress,
+    read_progress,
+    write_progress,
+)
+from quorumbook.cluster.services.backups.age import Age
+from quorumbook.cluster.services.backups.contents import TABLES_FILE, Contents
+from quorumbook.cluster.services.backups.expiry import (
+    expire,
+    expire_tables_copies,
+    newest_with_tables,
+)
+from quorumbook.cluster.services.backups.job import Job
+from quorumbook.cluster.services.backups.log_copy import LogCopy
+from quorumbook.cluster.services.backups.priority import lower_priority
+from quorumbook.cluster.services.backups.statements import StatementCopy
+from quorumbook.cluster.services.backups.store import Backup, Store
+from quorumbook.cluster.services.backups.web_tables import copy_tables
 from quorumbook.node.audit.archive import back_up_live
 
 LATE_SECONDS: Final = 120.0

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import structlog
 
-from quorumbook.cluster.backups.files import DamagedFileError, MissingFileError, StoredFile
-from quorumbook.cluster.backups.store import Segment, Store
+from quorumbook.cluster.services.backups.files import DamagedFileError, MissingFileError, StoredFile
+from quorumbook.cluster.services.backups.store import Segment, Store
 
 _log = structlog.get_logger()
 

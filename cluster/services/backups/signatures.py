@@ -12,7 +12,7 @@ from blake3 import blake3
 from nacl.exceptions import CryptoError
 from nacl.signing import VerifyKey
 
-from quorumbook.cluster.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.backup_key import BackupKey
 
 SIGNATURE_SIZE: Final = 64
 

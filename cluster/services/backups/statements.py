@@ -8,9 +8,9 @@ from typing import Final
 import msgspec
 from blake3 import blake3
 
-from quorumbook.cluster.backups.files import DamagedFileError, LockedFileError
-from quorumbook.cluster.backups.layout import STATEMENTS, STATEMENTS_NAME
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.services.backups.files import DamagedFileError, LockedFileError
+from quorumbook.cluster.services.backups.layout import STATEMENTS, STATEMENTS_NAME
+from quorumbook.cluster.services.backups.store import Store
 from quorumbook.node.confirmation.saved import read_saved
 from quorumbook.node.confirmation.statement import quorum_of, reached_by, read_statement
 

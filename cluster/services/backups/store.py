@@ -10,9 +10,9 @@ from typing import Final
 import msgspec
 from blake3 import blake3
 
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.backups.encryption import EncryptedFiles, encrypted_size
-from quorumbook.cluster.backups.files import (
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.encryption import EncryptedFiles, encrypted_size
+from quorumbook.cluster.services.backups.files import (
     DamagedFileError,
     Files,
     FolderFiles,
@@ -23,14 +23,14 @@ from quorumbook.cluster.backups.files import (
     StoreError,
     is_address,
 )
-from quorumbook.cluster.backups.identity import (
+from quorumbook.cluster.services.backups.identity import (
     IDENTITY,
     Identity,
     claimed_identity,
     new_identity,
     require_key,
 )
-from quorumbook.cluster.backups.layout import (
+from quorumbook.cluster.services.backups.layout import (
     BACKUP_NAME,
     BACKUPS,
     DATABASE,
@@ -49,7 +49,7 @@ from quorumbook.cluster.backups.layout import (
     time_text,
     trial_name,
 )
-from quorumbook.cluster.backups.signatures import SIGNATURE_SIZE, Signed, is_signed, sign
+from quorumbook.cluster.services.backups.signatures import SIGNATURE_SIZE, Signed, is_signed, sign
 from quorumbook.node.audit.archive import (
     MANIFEST_NAME,
     SIGNATURE_NAME,
@@ -406,7 +406,7 @@ def open_files(address: str, environment: Mapping[str, str] = os.environ) -> Fil
             "belongs into AWS_ENDPOINT_URL"
         )
     try:
-        from quorumbook.cluster.backups.s3 import S3Files
+        from quorumbook.cluster.services.backups.s3 import S3Files
     except ModuleNotFoundError as error:
         raise StoreError("S3 needs another package: pip install 'quorumbook[s3]'") from error
     return S3Files(address, environment)

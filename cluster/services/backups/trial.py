@@ -7,20 +7,21 @@ from pathlib import Path
 from typing import NamedTuple
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
-from quorumbook.cluster.backups.contents import TABLES_FILE
-from quorumbook.cluster.backups.database_restore import restore_tables
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.identity import IDENTITY
-from quorumbook.cluster.backups.replaying import (
+from quorumbook.cluster.runtime.output.failure import reason_of
+from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.services.backups.contents import TABLES_FILE
+from quorumbook.cluster.services.backups.database_restore import restore_tables
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.identity import IDENTITY
+from quorumbook.cluster.services.backups.replaying import (
     LogGapError,
     Tell,
     entries_after,
     newest_start,
     start_at,
 )
-from quorumbook.cluster.backups.restoring import last_confirmed
-from quorumbook.cluster.backups.store import (
+from quorumbook.cluster.services.backups.restoring import last_confirmed
+from quorumbook.cluster.services.backups.store import (
     DAMAGE,
     TRIALS,
     Backup,
@@ -28,7 +29,6 @@ from quorumbook.cluster.backups.store import (
     gaps_in,
     ranges_of,
 )
-from quorumbook.cluster.output.failure import reason_of
 from quorumbook.node.audit.archive import BackupManifest
 from quorumbook.node.audit.past_state import snapshot_digests
 from quorumbook.node.audit.replay import StateDigests

@@ -7,10 +7,15 @@ all files again with another key.
 from collections.abc import Callable
 from contextlib import suppress
 
-from quorumbook.cluster.backups.backup_key import FILE, BackupKey, name_of
-from quorumbook.cluster.backups.files import DamagedFileError, Files, MissingFileError, StoreError
-from quorumbook.cluster.backups.identity import claimed_identity
-from quorumbook.cluster.backups.store import Backup, Store
+from quorumbook.cluster.services.backups.backup_key import FILE, BackupKey, name_of
+from quorumbook.cluster.services.backups.files import (
+    DamagedFileError,
+    Files,
+    MissingFileError,
+    StoreError,
+)
+from quorumbook.cluster.services.backups.identity import claimed_identity
+from quorumbook.cluster.services.backups.store import Backup, Store
 
 
 def open_for_reading(

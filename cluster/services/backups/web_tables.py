@@ -17,7 +17,7 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
-from quorumbook.cluster.catalogue import (
+from quorumbook.cluster.runtime.catalogue import (
     key_wallets,
     member_tables,
     moderation_tables,
@@ -27,7 +27,7 @@ from quorumbook.cluster.catalogue import (
     reward_tables,
     season_boundaries,
 )
-from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
+from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA, now_ms
 
 PICTURES: Final = "web_pictures"
 _NEVER_COPIED: Final = (

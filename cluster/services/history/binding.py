@@ -9,7 +9,7 @@ from quorumbook.client.history import parlays, proposals, revenue, schema, sourc
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
-from quorumbook.cluster.history import expiry
+from quorumbook.cluster.services.history import expiry
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader

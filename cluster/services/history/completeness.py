@@ -5,7 +5,7 @@ from typing import Final
 
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.history.writer import FEEDS
+from quorumbook.cluster.services.history.writer import FEEDS
 
 MARGIN_NS: Final = 5 * 10**9
 """For commands that are being committed, and for a recorder whose clock is ahead of the log's."""

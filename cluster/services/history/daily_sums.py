@@ -17,7 +17,7 @@ from quorumbook.client.history.revenue import (
     MARKET_SUMS,
     is_summed,
 )
-from quorumbook.cluster.history.accounting import Accounting
+from quorumbook.cluster.services.history.accounting import Accounting
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 _FILL: Final = int(EntryType.FILL)

@@ -12,8 +12,8 @@ from typing import Final, NamedTuple
 from quorumbook.client.formats import events as formats
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.names import text_of
-from quorumbook.cluster.history.accounting import Accounting, Event
-from quorumbook.cluster.history.parlay_rows import ParlayRows
+from quorumbook.cluster.services.history.accounting import Accounting, Event
+from quorumbook.cluster.services.history.parlay_rows import ParlayRows
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain import vault_events
 from quorumbook.node.domain.terms import (

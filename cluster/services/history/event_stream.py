@@ -7,7 +7,7 @@ from typing import Final
 
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.history.writer import StreamPosition
+from quorumbook.cluster.services.history.writer import StreamPosition
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.encoding import encode_subscribe
 

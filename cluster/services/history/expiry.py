@@ -17,8 +17,8 @@ from quorumbook.client.history.moved_months import local_since_ns
 from quorumbook.client.history.paging import array_text
 from quorumbook.client.history.records import OrderState
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.history.other_servers import MONTHS_LOCK
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.other_servers import MONTHS_LOCK
 from quorumbook.node.domain.events import ORDER_CLOSED
 from quorumbook.node.protocol.messages import EXECUTIONS
 

@@ -24,9 +24,13 @@ from quorumbook.client.history.records import (
     StatementEntry,
     TradeRecord,
 )
-from quorumbook.cluster.history.parquet_files import code_names, require_parquet, write_parquet
-from quorumbook.cluster.output import csv_text
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output import csv_text
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.parquet_files import (
+    code_names,
+    require_parquet,
+    write_parquet,
+)
 
 PAGE_ROWS: Final = 100_000
 """Between two states, and in each Parquet file."""

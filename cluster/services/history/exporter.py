@@ -10,9 +10,9 @@ from prometheus_client.core import Metric
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.history.parquet_follower import ParquetFollower
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.history.parquet_follower import ParquetFollower
 
 _PREFIX: Final = "quorumbook_history_exporter"
 _LOOK_SECONDS: Final = 5.0

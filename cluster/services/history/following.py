@@ -12,9 +12,9 @@ from typing import Final
 from quorumbook.client.history.database import Claim, DatabaseUnavailableError
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.connection import Connection
-from quorumbook.cluster.history.event_stream import EventStream
-from quorumbook.cluster.history.progress import Progress
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history.event_stream import EventStream
+from quorumbook.cluster.services.history.progress import Progress
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.events import CONVERTED, OUTCOMES_MERGED
 from quorumbook.node.protocol.event_routes import behind_position, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, STATUS, VENUE

@@ -9,8 +9,8 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.history.progress import Progress, PublisherProgress
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
 
 PREFIX: Final = "quorumbook_history"
 LAG_SECONDS_MAX: Final = 60

@@ -17,8 +17,12 @@ from typing import Any, Final, Self
 import orjson
 import structlog
 
-from quorumbook.cluster.history.nats_connection import NatsConnection, NatsOptions, NotFoundError
-from quorumbook.cluster.history.publisher import (
+from quorumbook.cluster.services.history.nats_connection import (
+    NatsConnection,
+    NatsOptions,
+    NotFoundError,
+)
+from quorumbook.cluster.services.history.publisher import (
     FEEDS,
     VERSION,
     Bookmark,

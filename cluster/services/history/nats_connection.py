@@ -11,8 +11,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.history.publisher import BrokerSetupError
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.publisher import BrokerSetupError
 from quorumbook.config.outgoing.proxies import THIS_MACHINE
 
 try:

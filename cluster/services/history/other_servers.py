@@ -15,13 +15,13 @@ from typing import Final
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.records import OrderState
 from quorumbook.client.history.schema import INDEXES, PARTITIONED, TABLES, check_recorded
-from quorumbook.cluster.history.partitions import (
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.partitions import (
     Month,
     partitions_before,
     require_beginning,
 )
-from quorumbook.cluster.history.saved_books import save_books_once
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.services.history.saved_books import save_books_once
 from quorumbook.node.protocol.messages import MARKET_DATA
 
 DIVIDED_BY: Final = {

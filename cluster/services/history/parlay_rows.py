@@ -9,7 +9,7 @@ from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS
 from quorumbook.client.history.records import PastLeg
-from quorumbook.cluster.history.accounting import Event
+from quorumbook.cluster.services.history.accounting import Event
 from quorumbook.node.domain.events import PARLAY_CHANGED_SIZE
 from quorumbook.node.domain.terms import ParlayState
 

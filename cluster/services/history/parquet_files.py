@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.history_codes import code_name, codes_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.history_codes import code_name, codes_of
 from quorumbook.config.durable_files import sync_file
 
 Texts = Mapping[str, Sequence[str | None]]

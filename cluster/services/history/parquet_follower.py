@@ -12,10 +12,10 @@ import msgspec
 
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.history import log_ranges
-from quorumbook.cluster.history.parquet_files import code_names, write_parquet
-from quorumbook.cluster.history.writer import FEEDS
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history import log_ranges
+from quorumbook.cluster.services.history.parquet_files import code_names, write_parquet
+from quorumbook.cluster.services.history.writer import FEEDS
 from quorumbook.config import durable_files
 
 POSITION_FILE: Final = ".position.json"

@@ -9,7 +9,7 @@ from typing import Final
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.driver import is_migrated_by_owner
 from quorumbook.client.history.schema import PARTITIONED
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _SECOND_NS: Final = 10**9
 

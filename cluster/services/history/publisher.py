@@ -24,7 +24,7 @@ from quorumbook.client.history.event_log import frames_after
 from quorumbook.client.history.source import require_readable
 from quorumbook.client.names import text_of
 from quorumbook.client.wide_numbers import with_text_forms
-from quorumbook.cluster.history.progress import PublisherProgress
+from quorumbook.cluster.services.history.progress import PublisherProgress
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.event_routes import behind_position

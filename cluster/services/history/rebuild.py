@@ -17,9 +17,9 @@ from quorumbook.client.history.log_marks import (
     read_mark,
 )
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.history.writer import FEEDS, HistoryWriter
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter
 from quorumbook.node.audit.saved_log import read_genesis, replay_events
 from quorumbook.node.protocol.event_routes import behind_position, select_events
 

@@ -24,10 +24,10 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError
 from quorumbook.client.streams.reader import Reader
-from quorumbook.cluster.history.binding import bind, prepare_recording
-from quorumbook.cluster.history.following import Following
-from quorumbook.cluster.history.progress import Progress
-from quorumbook.cluster.history.writer import HistoryWriter, OtherRecorderError
+from quorumbook.cluster.services.history.binding import bind, prepare_recording
+from quorumbook.cluster.services.history.following import Following
+from quorumbook.cluster.services.history.progress import Progress
+from quorumbook.cluster.services.history.writer import HistoryWriter, OtherRecorderError
 from quorumbook.node.protocol.refusals import Refusal
 
 RETRY_SECONDS: Final = (0.5, 1.0, 2.0, 5.0)

@@ -20,23 +20,23 @@ from quorumbook.client.history.records import EntryType, OrderState, StatementEn
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
 from quorumbook.client.history.source import read_source
 from quorumbook.client.history.statements import CARRIED_PURCHASES, read_purchases
-from quorumbook.cluster.catalogue.reward_earnings import first_open_day
-from quorumbook.cluster.catalogue.reward_terms import day_text, read_settings
-from quorumbook.cluster.history.binding import create_tables
-from quorumbook.cluster.history.other_servers import (
+from quorumbook.cluster.runtime.catalogue.reward_earnings import first_open_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_text, read_settings
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.other_servers import (
     ORDERS,
     changing_months,
     drop_copies,
     drop_remote,
     remote_tables,
 )
-from quorumbook.cluster.history.partitions import (
+from quorumbook.cluster.services.history.partitions import (
     Partitions,
     partitions_before,
     require_beginning,
 )
-from quorumbook.cluster.history.saved_books import save_books_once
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.services.history.saved_books import save_books_once
 from quorumbook.node.protocol.event_routes import event_count
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 

@@ -37,10 +37,10 @@ from quorumbook.client.history.schema import TABLES
 from quorumbook.client.history.source import read_source, update_source
 from quorumbook.client.history.sqlite import SqliteDatabase
 from quorumbook.client.history.totals import TABLES as TOTALS
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.history.following import WRITE_BYTES
-from quorumbook.cluster.history.writer import FEEDS, HistoryWriter
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.following import WRITE_BYTES
+from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter
 from quorumbook.node.protocol.event_routes import behind_position
 from quorumbook.node.protocol.refusals import Refusal
 

@@ -10,16 +10,16 @@ import structlog
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
-from quorumbook.cluster.history.progress import PublisherProgress
-from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
-from quorumbook.cluster.history.recorder import Recorder
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.service.source import Source
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.runtime.service.source import Source
+from quorumbook.cluster.services.history.metrics import PublisherMetrics, RecorderMetrics
+from quorumbook.cluster.services.history.progress import PublisherProgress
+from quorumbook.cluster.services.history.publisher import BrokerSetupError, keep_publishing
+from quorumbook.cluster.services.history.recorder import Recorder
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.history.nats_connection import NatsOptions
+    from quorumbook.cluster.services.history.nats_connection import NatsOptions
 
 _log = structlog.get_logger()
 
@@ -38,7 +38,9 @@ async def run_publisher(
     database: Database, server: str, options: NatsOptions, metrics: Address | None
 ) -> None:
     """Publish to NATS until SIGTERM or SIGINT. Raises DatabaseError, OSError, DeploymentError."""
-    from quorumbook.cluster.history.nats_broker import NatsBroker  # Its client is optional.
+    from quorumbook.cluster.services.history.nats_broker import (
+        NatsBroker,  # Its client is optional.
+    )
 
     check_recorded(database)
     progress = PublisherProgress()

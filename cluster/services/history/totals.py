@@ -14,7 +14,7 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS
 from quorumbook.client.history.totals import NEVER, TABLES, totaled_events
-from quorumbook.cluster.history.accounting import Accounting, Entry
+from quorumbook.cluster.services.history.accounting import Accounting, Entry
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 _FILL: Final = int(EntryType.FILL)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.output.console import price, print_json, print_table, shares, usdc
-from quorumbook.cluster.output.history_codes import code_name, codes_of
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.console import price, print_json, print_table, shares, usdc
+from quorumbook.cluster.runtime.output.history_codes import code_name, codes_of
+from quorumbook.cluster.runtime.output.times import at_text
 
 
 def as_json(record: Any) -> dict[str, Any]:  # noqa: ANN401 - any NamedTuple of the history

@@ -14,15 +14,20 @@ from quorumbook.client.history.event_log import pack_frames
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.history.accounting import Accounting, Balance, Position
-from quorumbook.cluster.history.binding import create_tables
-from quorumbook.cluster.history.daily_sums import add_entries, catch_up, mark_summed
-from quorumbook.cluster.history.day_candles import CANDLE_COLUMNS, DayCandles
-from quorumbook.cluster.history.event_rows import ORDER_COLUMNS, EventRows, Market
-from quorumbook.cluster.history.expiry import expire_orders
-from quorumbook.cluster.history.partitions import Month, Partitions, partition_of
-from quorumbook.cluster.history.saved_books import save_books
-from quorumbook.cluster.history.totals import Counted, add_to_totals, catch_up_totals, mark_totaled
+from quorumbook.cluster.services.history.accounting import Accounting, Balance, Position
+from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.daily_sums import add_entries, catch_up, mark_summed
+from quorumbook.cluster.services.history.day_candles import CANDLE_COLUMNS, DayCandles
+from quorumbook.cluster.services.history.event_rows import ORDER_COLUMNS, EventRows, Market
+from quorumbook.cluster.services.history.expiry import expire_orders
+from quorumbook.cluster.services.history.partitions import Month, Partitions, partition_of
+from quorumbook.cluster.services.history.saved_books import save_books
+from quorumbook.cluster.services.history.totals import (
+    Counted,
+    add_to_totals,
+    catch_up_totals,
+    mark_totaled,
+)
 from quorumbook.node.domain.terms import NET, SELL_NO, SELL_YES
 from quorumbook.node.protocol.event_routes import event_count, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE

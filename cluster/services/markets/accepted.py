@@ -12,11 +12,11 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local import secret_files
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.markets.model import EventPlan, MarketsFileError
-from quorumbook.cluster.markets.programs import is_remembered, record_of, remembered_file
-from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.runtime.local import secret_files
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.model import EventPlan, MarketsFileError
+from quorumbook.cluster.services.markets.programs import is_remembered, record_of, remembered_file
 
 _FOLDER: Final = "accepted-markets"
 _REMOVED: Final = f"{_FOLDER}/removed.json"

@@ -7,9 +7,9 @@ import re
 from decimal import Decimal
 from typing import Final
 
-from quorumbook.cluster.parsing.ambiguity import AmbiguousError
-from quorumbook.cluster.parsing.written_durations import written_duration
-from quorumbook.cluster.parsing.written_numbers import written_number
+from quorumbook.cluster.runtime.parsing.ambiguity import AmbiguousError
+from quorumbook.cluster.runtime.parsing.written_durations import written_duration
+from quorumbook.cluster.runtime.parsing.written_numbers import written_number
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import (
     BPS_SCALE,

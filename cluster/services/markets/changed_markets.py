@@ -11,9 +11,9 @@ import structlog
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.markets.listing import RULES_WITH_DELAY, Listing
-from quorumbook.cluster.markets.model import MarketPlan
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.listing import RULES_WITH_DELAY, Listing
+from quorumbook.cluster.services.markets.model import MarketPlan
 from quorumbook.node.domain.terms import FeeShape, MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

@@ -10,14 +10,9 @@ from typing import Final, NamedTuple, TypeVar, cast
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
-from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.model import HOUR_NS, SHORT_DELAY_NS, Place, Terms, Texts
-from quorumbook.cluster.markets.second_source import check_second
-from quorumbook.cluster.markets.secret_addresses import without_keys
-from quorumbook.cluster.markets.source import check_source, parse_source
-from quorumbook.cluster.parsing.ambiguity import AmbiguousError
-from quorumbook.cluster.parsing.titles import check_title, name_key
-from quorumbook.cluster.parsing.written_times import (
+from quorumbook.cluster.runtime.parsing.ambiguity import AmbiguousError
+from quorumbook.cluster.runtime.parsing.titles import check_title, name_key
+from quorumbook.cluster.runtime.parsing.written_times import (
     in_zone,
     moment_of,
     nanoseconds_of,
@@ -25,6 +20,11 @@ from quorumbook.cluster.parsing.written_times import (
     written_time,
     written_zone,
 )
+from quorumbook.cluster.services.markets import cells
+from quorumbook.cluster.services.markets.model import HOUR_NS, SHORT_DELAY_NS, Place, Terms, Texts
+from quorumbook.cluster.services.markets.second_source import check_second
+from quorumbook.cluster.services.markets.secret_addresses import without_keys
+from quorumbook.cluster.services.markets.source import check_source, parse_source
 from quorumbook.config.text_files import parse_toml
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 

@@ -7,9 +7,9 @@ from difflib import SequenceMatcher
 from itertools import combinations
 from typing import Final
 
-from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.model import Place
-from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.markets.listing import Listing
+from quorumbook.cluster.services.markets.model import Place
 
 _WORD: Final = re.compile(r"\w+")
 _LETTERS_MIN: Final = 3

@@ -4,9 +4,9 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.node.domain.terms import MarketState
 
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)

@@ -7,11 +7,11 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import Listing, event_key, market_key
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.listing import Listing, event_key, market_key
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

@@ -13,19 +13,19 @@ import orjson
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number
-from quorumbook.cluster.catalogue.tables import Kind, Subjects
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.false_matches import listed_rules
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import MarketsFileError, Place, Rule
-from quorumbook.cluster.markets.safeguards import (
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import MarketsFileError, Place, Rule
+from quorumbook.cluster.services.markets.safeguards import (
     is_sold_with,
     key_with_rule,
     rule_columns,
     safeguarded,
 )
-from quorumbook.cluster.markets.secret_addresses import comparable
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.markets.secret_addresses import comparable
+from quorumbook.cluster.services.markets.sports.false_matches import listed_rules
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 
 _ADVICE: Final = (
     "That could change its result: undo the edit, or remove the market from the file and resolve "

@@ -9,12 +9,13 @@ from pathlib import Path
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.columns import Row
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.markets.matches.parlay_settings import NO_ODDS, ParlaySettings
-from quorumbook.cluster.markets.matches.table import Matches, read_matches
-from quorumbook.cluster.markets.model import (
+from quorumbook.cluster.runtime.parsing.titles import check_title, log_name, name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.parsing.written_times import offset_text, region_of
+from quorumbook.cluster.services.markets import cells
+from quorumbook.cluster.services.markets.columns import Row
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.model import (
     HOUR_NS,
     SHORT_NS,
     EventPlan,
@@ -23,13 +24,12 @@ from quorumbook.cluster.markets.model import (
     Rule,
     Texts,
 )
-from quorumbook.cluster.markets.programs import record_of
-from quorumbook.cluster.markets.series import Series
-from quorumbook.cluster.markets.short_periods import short_periods
-from quorumbook.cluster.markets.tables import read_tables
-from quorumbook.cluster.parsing.titles import check_title, log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
-from quorumbook.cluster.parsing.written_times import offset_text, region_of
+from quorumbook.cluster.services.markets.programs import record_of
+from quorumbook.cluster.services.markets.series import Series
+from quorumbook.cluster.services.markets.short_periods import short_periods
+from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS, ParlaySettings
+from quorumbook.cluster.services.markets.sports.table import Matches, read_matches
+from quorumbook.cluster.services.markets.tables import read_tables
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

@@ -7,11 +7,11 @@ from datetime import tzinfo
 from difflib import get_close_matches
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.cells import DELAY_UNITS, UNITS
-from quorumbook.cluster.markets.columns import FIRST_TITLES, OF_ROWS, TIMES, Customs
-from quorumbook.cluster.markets.model import Place
-from quorumbook.cluster.parsing.written_durations import UNIT_SECONDS
-from quorumbook.cluster.parsing.written_times import written_zone
+from quorumbook.cluster.runtime.parsing.written_durations import UNIT_SECONDS
+from quorumbook.cluster.runtime.parsing.written_times import written_zone
+from quorumbook.cluster.services.markets.cells import DELAY_UNITS, UNITS
+from quorumbook.cluster.services.markets.columns import FIRST_TITLES, OF_ROWS, TIMES, Customs
+from quorumbook.cluster.services.markets.model import Place
 
 _REMARK: Final = re.compile(r"(.*?)_?[(\[]_?(.*?)_?[)\]]")
 _SUFFIX: Final = re.compile(

@@ -7,27 +7,27 @@ from dataclasses import dataclass, field
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
-from quorumbook.cluster.catalogue.questions import is_question
-from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects
-from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.corrected_titles import LeftTitles, unserved_rows
-from quorumbook.cluster.markets.edited_rows import ignored_edits, refuse_edited_curves
-from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.model import MarketPlan, MarketsFileError
-from quorumbook.cluster.markets.pictures import load_pictures
-from quorumbook.cluster.markets.resolvers.trials import try_new_sources
-from quorumbook.cluster.markets.series import is_period
-from quorumbook.cluster.markets.source import repair_text, require_test_money
-from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
-from quorumbook.cluster.markets.texts import CatalogueAccess, is_corrected, planned_entry
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.venue.real_markets import NEEDS_CLOSING, has_real_money
-from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.cluster.runtime.catalogue.questions import is_question
+from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Kind, Subjects
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.runtime.venue.real_markets import NEEDS_CLOSING, has_real_money
+from quorumbook.cluster.runtime.venue.roles import require_rules
+from quorumbook.cluster.services.markets import listing as steps
+from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, unserved_rows
+from quorumbook.cluster.services.markets.edited_rows import ignored_edits, refuse_edited_curves
+from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.listing import Listing
+from quorumbook.cluster.services.markets.model import MarketPlan, MarketsFileError
+from quorumbook.cluster.services.markets.pictures import load_pictures
+from quorumbook.cluster.services.markets.resolvers.trials import try_new_sources
+from quorumbook.cluster.services.markets.series import is_period
+from quorumbook.cluster.services.markets.source import repair_text, require_test_money
+from quorumbook.cluster.services.markets.subsidy_warnings import subsidy_warnings
+from quorumbook.cluster.services.markets.texts import CatalogueAccess, is_corrected, planned_entry
 from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

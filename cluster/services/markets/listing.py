@@ -12,18 +12,18 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.markets.safeguards import (
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.runtime.venue.market_rules import give_grid, market_with_rules
+from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, has_real_money
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.services.markets.safeguards import (
     is_sold_with,
     key_with_rule,
     sold_rules,
     with_safeguards,
 )
-from quorumbook.cluster.markets.texts import add_texts, planned_entry, show_repair
-from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.venue.market_rules import give_grid, market_with_rules
-from quorumbook.cluster.venue.real_markets import MIN_LOTS, has_real_money
+from quorumbook.cluster.services.markets.texts import add_texts, planned_entry, show_repair
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit

@@ -3,10 +3,15 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.model import HOUR_NS, EventPlan, MarketPlan, MarketsFileError
-from quorumbook.cluster.markets.source import JsonAddress, source_in_use
-from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
+from quorumbook.cluster.runtime.parsing.written_durations import duration_text, written_duration
+from quorumbook.cluster.services.markets import cells
+from quorumbook.cluster.services.markets.model import (
+    HOUR_NS,
+    EventPlan,
+    MarketPlan,
+    MarketsFileError,
+)
+from quorumbook.cluster.services.markets.source import JsonAddress, source_in_use
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _STEPS_MAX: Final = 100

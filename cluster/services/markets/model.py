@@ -7,7 +7,7 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 HOUR_NS: Final = 3_600 * NANOSECONDS_PER_SECOND

@@ -2,16 +2,16 @@
 
 from typing import Final
 
-from quorumbook.cluster.catalogue.tables import (
+from quorumbook.cluster.runtime.catalogue.tables import (
     Kind,
     Subjects,
     own_entry,
     write_entry,
     write_evidence,
 )
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.texts import CatalogueAccess, show_repair
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.cluster.services.markets.texts import CatalogueAccess, show_repair
 
 
 class Observations:

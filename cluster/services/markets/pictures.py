@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Final
 from urllib.parse import quote
 
-from quorumbook.cluster.catalogue.tables import PICTURE_BYTES_MAX, picture_type
-from quorumbook.cluster.markets.columns import ADDRESSES
-from quorumbook.cluster.markets.model import MarketPlan
-from quorumbook.cluster.output.failure import reason_of
+from quorumbook.cluster.runtime.catalogue.tables import PICTURE_BYTES_MAX, picture_type
+from quorumbook.cluster.runtime.output.failure import reason_of
+from quorumbook.cluster.services.markets.columns import ADDRESSES
+from quorumbook.cluster.services.markets.model import MarketPlan
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request, shown
 

@@ -13,11 +13,11 @@ from typing import Final
 import orjson
 
 from quorumbook.client.market_rules import KeyWithDetail, key_number
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Rule
-from quorumbook.cluster.markets.second_source import second_table
-from quorumbook.cluster.markets.source import give_up_ns, is_simulated, parse_source
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.titles import name_key
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan, Rule
+from quorumbook.cluster.services.markets.second_source import second_table
+from quorumbook.cluster.services.markets.source import give_up_ns, is_simulated, parse_source
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 HALF: Final = PRICE_SCALE // 2

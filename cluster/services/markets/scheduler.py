@@ -19,24 +19,24 @@ from prometheus_client.registry import Collector
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.changed_markets import hold_back_changed
-from quorumbook.cluster.markets.edited_rules import refuse_edited_rules
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.importing import check_terms, require_movable_markets
-from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.match_scheduler import MatchScheduler
-from quorumbook.cluster.markets.model import MarketsFileError, Rule
-from quorumbook.cluster.markets.pictures import load_picture
-from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
-from quorumbook.cluster.markets.resolvers.trials import Trials
-from quorumbook.cluster.markets.series import Series
-from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.markets.unserved_markets import shut_unserved
-from quorumbook.cluster.output.error_hints import advised
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.venue.roles import require_rules
+from quorumbook.cluster.runtime.output.error_hints import advised
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.venue.roles import require_rules
+from quorumbook.cluster.services.markets import listing as steps
+from quorumbook.cluster.services.markets.changed_markets import hold_back_changed
+from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.importing import check_terms, require_movable_markets
+from quorumbook.cluster.services.markets.listing import Listing
+from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
+from quorumbook.cluster.services.markets.pictures import load_picture
+from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain_urls
+from quorumbook.cluster.services.markets.resolvers.trials import Trials
+from quorumbook.cluster.services.markets.series import Series
+from quorumbook.cluster.services.markets.sports.match_scheduler import MatchScheduler
+from quorumbook.cluster.services.markets.subsidy_warnings import subsidy_warnings
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.markets.unserved_markets import shut_unserved
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

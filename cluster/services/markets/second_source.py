@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.services.markets.model import Rule
+from quorumbook.cluster.services.markets.source import (
     JsonAddress,
     Source,
     check_source,

@@ -11,7 +11,10 @@ from datetime import UTC, datetime, timedelta, tzinfo
 from decimal import Decimal
 from typing import Final
 
-from quorumbook.cluster.markets.model import (
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.written_durations import duration_text, written_duration
+from quorumbook.cluster.runtime.parsing.written_times import moment_of, nanoseconds_of
+from quorumbook.cluster.services.markets.model import (
     HOUR_NS,
     EventPlan,
     MarketPlan,
@@ -21,10 +24,7 @@ from quorumbook.cluster.markets.model import (
     Terms,
     Texts,
 )
-from quorumbook.cluster.markets.safeguards import TIE_WORDS
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
-from quorumbook.cluster.parsing.written_times import moment_of, nanoseconds_of
+from quorumbook.cluster.services.markets.safeguards import TIE_WORDS
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _DAY_NS: Final = 24 * HOUR_NS

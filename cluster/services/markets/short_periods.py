@@ -7,10 +7,10 @@ the real price move before the source does.
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan
-from quorumbook.cluster.markets.safeguards import span_words
-from quorumbook.cluster.markets.second_source import second_table
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketPlan
+from quorumbook.cluster.services.markets.safeguards import span_words
+from quorumbook.cluster.services.markets.second_source import second_table
+from quorumbook.cluster.services.markets.source import (
     TOLERANCE_SECONDS,
     Chainlink,
     JsonAddress,

@@ -3,17 +3,18 @@
 import time
 from collections.abc import Iterable, Iterator
 
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import RULES_WITH_DELAY
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import MarketPlan
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.listing import RULES_WITH_DELAY
+from quorumbook.cluster.services.markets.model import MarketPlan
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 
 def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -> Iterator[str]:
     """Yield warnings for a file's templates and its new rows, on an exchange with these rules."""
     now_ns = time.time_ns()
     delays = [(market.place, market.taker_delay_ns(now_ns)) for market in new]
-    delays += [(table.place, table.terms.taker_delay_ns) for table in (*file.series, *file.matches)]
+    delays += [(series.place, series.terms.taker_delay_ns) for series in file.series]
+    delays += [(table.place, table.terms.taker_delay_ns) for table in file.matches]
     for place, delay_ns in delays:
         if delay_ns and rules < RULES_WITH_DELAY:
             yield (

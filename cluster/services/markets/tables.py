@@ -9,13 +9,23 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.columns import OF_MATCHES, OF_ROWS, OF_SERIES, TIMES, Customs, Row
-from quorumbook.cluster.markets.headings import read_headings
-from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings, parlay_settings
-from quorumbook.cluster.markets.model import MarketsFileError, Place
-from quorumbook.cluster.parsing.delimited_text import DelimitedText, DelimitedTextError
-from quorumbook.cluster.parsing.written_numbers import is_decimal_mark
-from quorumbook.cluster.parsing.written_times import day_comes_first
+from quorumbook.cluster.runtime.parsing.delimited_text import DelimitedText, DelimitedTextError
+from quorumbook.cluster.runtime.parsing.written_numbers import is_decimal_mark
+from quorumbook.cluster.runtime.parsing.written_times import day_comes_first
+from quorumbook.cluster.services.markets.columns import (
+    OF_MATCHES,
+    OF_ROWS,
+    OF_SERIES,
+    TIMES,
+    Customs,
+    Row,
+)
+from quorumbook.cluster.services.markets.headings import read_headings
+from quorumbook.cluster.services.markets.model import MarketsFileError, Place
+from quorumbook.cluster.services.markets.sports.parlay_settings import (
+    ParlaySettings,
+    parlay_settings,
+)
 from quorumbook.config.text_files import TextFileError, decode, parse_toml, toml_fault
 
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")

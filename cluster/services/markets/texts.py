@@ -15,8 +15,8 @@ from quorumbook.client.history.database import (
     WaitLimits,
     open_database,
 )
-from quorumbook.cluster.catalogue.store import LIMITS, MIGRATIONS, SCHEMA
-from quorumbook.cluster.catalogue.tables import (
+from quorumbook.cluster.runtime.catalogue.store import LIMITS, MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.catalogue.tables import (
     Entry,
     Key,
     Kind,
@@ -26,12 +26,12 @@ from quorumbook.cluster.catalogue.tables import (
     write_entry,
     write_picture,
 )
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.markets.safeguards import rule_columns as rule_columns  # noqa: PLC0414 - a released name
-from quorumbook.cluster.markets.secret_addresses import comparable, public, without_keys
-from quorumbook.cluster.markets.source import repair_text, source_in_use
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.services.markets.safeguards import rule_columns as rule_columns  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
+from quorumbook.cluster.services.markets.source import repair_text, source_in_use
 
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 

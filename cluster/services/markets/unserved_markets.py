@@ -4,11 +4,11 @@ The exchange opens them by its own timers. No resolver would decide them, so bet
 """
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import withdraw
-from quorumbook.cluster.markets.matches.table import is_match
-from quorumbook.cluster.markets.series import is_period
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.listing import withdraw
+from quorumbook.cluster.services.markets.series import is_period
+from quorumbook.cluster.services.markets.sports.table import is_match
 from quorumbook.node.domain.terms import MarketState
 
 

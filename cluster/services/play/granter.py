@@ -20,25 +20,25 @@ from prometheus_client.core import Metric
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError, Transaction, open_database
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.catalogue.moderation_tables import Request, waiting_requests
-from quorumbook.cluster.catalogue.play_tables import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Request, waiting_requests
+from quorumbook.cluster.runtime.catalogue.play_tables import (
     Waiting,
     note_granted,
     read_settings,
     waiting_users,
 )
-from quorumbook.cluster.catalogue.store import LIMITS, Store, now_ms
-from quorumbook.cluster.moderation.actions import ACTIONS
-from quorumbook.cluster.moderation.announcer import Announcer
-from quorumbook.cluster.moderation.jobs import run_requests
-from quorumbook.cluster.moderation.quotes import QuestionMaker
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.metric_tables import counters, gauges
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.service.source import Source
-from quorumbook.cluster.service.steps import watched_step
-from quorumbook.cluster.venue.deposits import open_account
-from quorumbook.cluster.venue.play_money import play_currency
+from quorumbook.cluster.runtime.catalogue.store import LIMITS, Store, now_ms
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.runtime.service.source import Source
+from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.runtime.venue.deposits import open_account
+from quorumbook.cluster.runtime.venue.play_money import play_currency
+from quorumbook.cluster.services.play.moderation.actions import ACTIONS
+from quorumbook.cluster.services.play.moderation.announcer import Announcer
+from quorumbook.cluster.services.play.moderation.jobs import run_requests
+from quorumbook.cluster.services.play.moderation.quotes import QuestionMaker
 from quorumbook.node.domain.codes import Code
 
 PREFIX: Final = "quorumbook_granter"

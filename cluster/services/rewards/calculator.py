@@ -11,12 +11,12 @@ import structlog
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
 from quorumbook.client.history.source import read_source
-from quorumbook.cluster.catalogue import reward_terms
-from quorumbook.cluster.catalogue.reward_earnings import cost_of, first_open_day, save_day
-from quorumbook.cluster.catalogue.reward_terms import LEAST, Settings, day_text
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.rewards.book import Book
-from quorumbook.cluster.rewards.day import Day, recorded_until
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_earnings import cost_of, first_open_day, save_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import LEAST, Settings, day_text
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.rewards.book import Book
+from quorumbook.cluster.services.rewards.day import Day, recorded_until
 from quorumbook.contracts.addresses import AddressError, parse_address
 
 _SHOWN: Final = LEAST // 100

@@ -15,11 +15,18 @@ from quorumbook.client.history.event_log import frames_after
 from quorumbook.client.history.moments import time_before
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.catalogue.reward_earnings import Earning
-from quorumbook.cluster.catalogue.reward_terms import LEAST, DayTerms, Hex, Pool, Referral, in_force
-from quorumbook.cluster.rewards.book import Book, Order
-from quorumbook.cluster.rewards.liquidity import MarketDay, fillable, moments, scores
-from quorumbook.cluster.rewards.referrals import FindReferral, Owner, ReferralDay
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning
+from quorumbook.cluster.runtime.catalogue.reward_terms import (
+    LEAST,
+    DayTerms,
+    Hex,
+    Pool,
+    Referral,
+    in_force,
+)
+from quorumbook.cluster.services.rewards.book import Book, Order
+from quorumbook.cluster.services.rewards.liquidity import MarketDay, fillable, moments, scores
+from quorumbook.cluster.services.rewards.referrals import FindReferral, Owner, ReferralDay
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import OPEN
 from quorumbook.node.protocol.messages import EXECUTIONS, VENUE

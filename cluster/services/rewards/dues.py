@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.reward_earnings import totals_of
-from quorumbook.cluster.catalogue.reward_tables import SCHEMA
-from quorumbook.cluster.catalogue.reward_terms import LEAST, Settings
+from quorumbook.cluster.runtime.catalogue.reward_earnings import totals_of
+from quorumbook.cluster.runtime.catalogue.reward_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.reward_terms import LEAST, Settings
 from quorumbook.node.domain.units import MAX_SUPPLY
 
 RETRY_NS: Final = 3_600 * 10**9

@@ -6,9 +6,9 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 
 from quorumbook.client.history.candles import MINUTE_NS
-from quorumbook.cluster.catalogue.reward_earnings import Earning
-from quorumbook.cluster.catalogue.reward_terms import Pool
-from quorumbook.cluster.rewards.book import Order
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool
+from quorumbook.cluster.services.rewards.book import Order
 from quorumbook.node.domain.units import PRICE_SCALE
 
 SAMPLES: Final = 1_440

@@ -16,13 +16,13 @@ from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.catalogue.reward_terms import Settings, read_settings
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.rewards import dues
-from quorumbook.cluster.rewards.dues import Due
-from quorumbook.cluster.rewards.status import PayerStatus
-from quorumbook.cluster.venue.play_money import MARK_ACCOUNT, play_currency
+from quorumbook.cluster.runtime.catalogue.reward_terms import Settings, read_settings
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.play_money import MARK_ACCOUNT, play_currency
+from quorumbook.cluster.services.rewards import dues
+from quorumbook.cluster.services.rewards.dues import Due
+from quorumbook.cluster.services.rewards.status import PayerStatus
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import MAX_SUPPLY
 from quorumbook.node.protocol.messages import EXECUTIONS

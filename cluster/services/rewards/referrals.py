@@ -9,8 +9,13 @@ from quorumbook.client.history.moments import opened_ns
 from quorumbook.client.history.moved_months import enter_if_moved
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.catalogue.reward_earnings import Earning, Kind
-from quorumbook.cluster.catalogue.reward_terms import DayTerms, Referral, ReferralTerms, in_force
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, Kind
+from quorumbook.cluster.runtime.catalogue.reward_terms import (
+    DayTerms,
+    Referral,
+    ReferralTerms,
+    in_force,
+)
 from quorumbook.node.domain.units import BPS_SCALE
 
 FindReferral = Callable[[Transaction, bytes], Referral | None]

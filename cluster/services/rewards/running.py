@@ -11,15 +11,15 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction, open_database
 from quorumbook.client.history.source import require_loaded
-from quorumbook.cluster.catalogue.reward_earnings import total_due
-from quorumbook.cluster.catalogue.reward_tables import has_tables
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.rewards.calculator import Calculator
-from quorumbook.cluster.rewards.status import PayerStatus
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
+from quorumbook.cluster.runtime.catalogue.reward_earnings import total_due
+from quorumbook.cluster.runtime.catalogue.reward_tables import has_tables
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.output.visible_text import visible
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.runtime.service.steps import CHAIN_STUCK_SECONDS, watched_step
+from quorumbook.cluster.services.rewards.calculator import Calculator
+from quorumbook.cluster.services.rewards.status import PayerStatus
 
 EVERY_SECONDS: Final = 5.0
 _log = structlog.get_logger()

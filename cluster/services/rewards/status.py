@@ -8,8 +8,8 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.chain.gas_reserve import GasReserve
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.chain.gas_reserve import GasReserve
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 PREFIX: Final = "quorumbook_payer"

@@ -13,15 +13,15 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue.reward_terms import Settings, read_settings
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.chain.reward_wallet import FinalPayments, Holdings, RewardWallet
-from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.rewards import dues
-from quorumbook.cluster.rewards.dues import Due, Pending
-from quorumbook.cluster.rewards.status import PayerStatus
+from quorumbook.cluster.runtime.catalogue.reward_terms import Settings, read_settings
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.chain.reward_wallet import FinalPayments, Holdings, RewardWallet
+from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.services.rewards import dues
+from quorumbook.cluster.services.rewards.dues import Due, Pending
+from quorumbook.cluster.services.rewards.status import PayerStatus
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.units import MAX_SUPPLY
 

@@ -4,10 +4,10 @@ import asyncio
 from dataclasses import dataclass
 from typing import Any
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.settlement.bound_vault import settler_file
-from quorumbook.cluster.settlement.ledger.history import settled_ledger
-from quorumbook.cluster.settlement.reconciling import (
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.services.settlement.bound_vault import settler_file
+from quorumbook.cluster.services.settlement.ledger.history import settled_ledger
+from quorumbook.cluster.services.settlement.reconciling import (
     Difference,
     audited,
     reconcile_vault,
@@ -44,7 +44,7 @@ def compare_accounts(deployment: Deployment) -> Settlement:
 
 
 async def _compare(deployment: Deployment) -> Settlement:
-    from quorumbook.cluster.settlement.settler.running import opened
+    from quorumbook.cluster.services.settlement.settler.running import opened
 
     async with opened(load_settler(settler_file(deployment.root))) as (chain, exchange):
         if (await chain.terms()).contract.has_root:

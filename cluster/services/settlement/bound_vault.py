@@ -10,9 +10,9 @@ from typing import Final
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.config.chain_providers import independent, must_agree, provider_urls
 
@@ -71,7 +71,7 @@ def settlers_providers(root: Path) -> tuple[str, bool]:
 
 def deposit(root: Path, owners: Sequence[bytes], amount: int) -> None:
     """Mint USDC on the development chain, deposit `amount` for each owner, and await the credit."""
-    from quorumbook.cluster.chain import wallet
+    from quorumbook.cluster.runtime.chain import wallet
 
     vault = bound_vault(root)
     if vault is None:
@@ -102,7 +102,11 @@ def deposit_lock(root: Path) -> AbstractContextManager[None]:
 
 def owner_address(root: Path, name: str) -> bytes:
     """Return the chain address of a local wallet key, which is created if there is none."""
-    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import (
+        KeySigner,
+        make_key,
+        read_key,
+    )
 
     file = root / "chain" / f"{name}.key"
     with locked(root):  # Two commands that need it at the same time get the same key.

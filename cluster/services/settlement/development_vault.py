@@ -1,7 +1,7 @@
 """Deploys the vault of a new exchange to its development chain."""
 
-from quorumbook.cluster.local.side_processes import call_where_imported
-from quorumbook.cluster.settlement.bound_vault import chain_failures_explained
+from quorumbook.cluster.runtime.local.side_processes import call_where_imported
+from quorumbook.cluster.services.settlement.bound_vault import chain_failures_explained
 
 
 def deploy(url: str, signers: list[str], version: int, delay: int | None) -> list[str]:
@@ -10,12 +10,15 @@ def deploy(url: str, signers: list[str], version: int, delay: int | None) -> lis
     Importing web3 takes longer than the deployment, and the fork server has done that for the
     settlers. It may do this work, because the keys of a development chain are public.
     """
-    imports = ["quorumbook.cluster.chain.wallet", "quorumbook.cluster.chain.deployment"]
+    imports = [
+        "quorumbook.cluster.runtime.chain.wallet",
+        "quorumbook.cluster.runtime.chain.deployment",
+    ]
     return call_where_imported(_deploy, imports, url, signers, version, delay)
 
 
 def _deploy(url: str, signers: list[str], version: int, delay: int | None) -> list[str]:
-    from quorumbook.cluster.chain.wallet import deploy_development_vault
+    from quorumbook.cluster.runtime.chain.wallet import deploy_development_vault
     from quorumbook.contracts.devchain.accounts import development_keys
 
     with chain_failures_explained():

@@ -4,25 +4,25 @@ from copy import deepcopy
 from typing import TYPE_CHECKING, Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.payload import read
-from quorumbook.cluster.chain.vault_chain import Chain, Progress
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.alarms import ForeignBatchAlarm
-from quorumbook.cluster.settlement.ledger.history import (
+from quorumbook.cluster.runtime.chain.payload import read
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, Progress
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.alarms import ForeignBatchAlarm
+from quorumbook.cluster.services.settlement.ledger.history import (
     advanced,
     new_ledger,
     next_entries,
     take_entries,
 )
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.published.audit import Audit
-from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks, VenueClient
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.published.audit import Audit
+from quorumbook.cluster.services.settlement.settler.any_verifier import AnyVerifier
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks, VenueClient
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 
 LANES_AT_ONCE: Final = 5_000
 """Accounts in one question, for which a node has ten seconds."""

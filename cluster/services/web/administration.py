@@ -11,35 +11,42 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry, write_picture
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import find_access, trade
-from quorumbook.cluster.venue.market_rules import change_terms
-from quorumbook.cluster.venue.roles import has_rules
-from quorumbook.cluster.web.admission.terms import Acceptance, find_acceptances
-from quorumbook.cluster.web.adoption import adopt, read_subjects
-from quorumbook.cluster.web.installation import (
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, write_entry, write_picture
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import find_access, trade
+from quorumbook.cluster.runtime.venue.market_rules import change_terms
+from quorumbook.cluster.runtime.venue.roles import has_rules
+from quorumbook.cluster.services.web.admission.terms import Acceptance, find_acceptances
+from quorumbook.cluster.services.web.adoption import adopt, read_subjects
+from quorumbook.cluster.services.web.installation import (
     catalogue_address,
     existing_server_key,
     find_installation,
     find_settings,
     is_known,
 )
-from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
-from quorumbook.cluster.web.login.logins import (
+from quorumbook.cluster.services.web.login.local_copy import FILE, LocalCopy
+from quorumbook.cluster.services.web.login.logins import (
     key_secret,
     new_key,
     new_operator_token,
     read_networks,
 )
-from quorumbook.cluster.web.login.refusals import Refusals, RefusedAttempt
-from quorumbook.cluster.web.login.seals import has_seal, sealed
-from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login, Permission, Table
-from quorumbook.cluster.web.processes import STOPPED, find_web, health_of
-from quorumbook.cluster.web.serving.operations import Access
-from quorumbook.cluster.web.venue.owners import owner_text
+from quorumbook.cluster.services.web.login.refusals import Refusals, RefusedAttempt
+from quorumbook.cluster.services.web.login.seals import has_seal, sealed
+from quorumbook.cluster.services.web.login.tables import (
+    KEYS,
+    LOGINS,
+    ApiKey,
+    Login,
+    Permission,
+    Table,
+)
+from quorumbook.cluster.services.web.processes import STOPPED, find_web, health_of
+from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.venue.owners import owner_text
 
 
 def create_key(

@@ -21,10 +21,10 @@ from quorumbook.client.history.source import require_loaded
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.catalogue import LOST, Kind, Subjects
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.venue.owners import owner_text
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.catalogue import LOST, Kind, Subjects
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.venue.owners import owner_text
 from quorumbook.node.protocol.messages import MARKET_DATA, VENUE
 
 CLOCKS_NS: Final = 10**9

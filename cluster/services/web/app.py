@@ -17,14 +17,15 @@ from starlette.routing import Route
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.output.version import installed_version
-from quorumbook.cluster.web.forkast.routes import forkast_routes
-from quorumbook.cluster.web.health import health_routes
-from quorumbook.cluster.web.http.callers import Caller
-from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.problems import Problem, ProblemAnswer
-from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.moderation import (
+from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.services.web.adapters.forkast.routes import forkast_routes
+from quorumbook.cluster.services.web.adapters.polymarket.routes import clob_routes
+from quorumbook.cluster.services.web.health import health_routes
+from quorumbook.cluster.services.web.http.callers import Caller
+from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.http.problems import Problem, ProblemAnswer
+from quorumbook.cluster.services.web.http.shared_answers import Content
+from quorumbook.cluster.services.web.moderation import (
     invitations,
     members,
     public_record,
@@ -32,12 +33,11 @@ from quorumbook.cluster.web.moderation import (
     requests,
     webhook,
 )
-from quorumbook.cluster.web.openapi import make_document, with_play_money
-from quorumbook.cluster.web.pages import Pages, file_response
-from quorumbook.cluster.web.parlays import routes as parlays
-from quorumbook.cluster.web.polymarket.routes import clob_routes
-from quorumbook.cluster.web.reference import STYLE, make_page
-from quorumbook.cluster.web.routes import (
+from quorumbook.cluster.services.web.openapi import make_document, with_play_money
+from quorumbook.cluster.services.web.pages import Pages, file_response
+from quorumbook.cluster.services.web.parlays import routes as parlays
+from quorumbook.cluster.services.web.reference import STYLE, make_page
+from quorumbook.cluster.services.web.routes import (
     access,
     account,
     approvals,
@@ -72,12 +72,12 @@ from quorumbook.cluster.web.routes import (
     statement,
     system,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.endpoint import Endpoint
-from quorumbook.cluster.web.serving.operations import Operation
-from quorumbook.cluster.web.serving.routing import fixed_first, routes_of
-from quorumbook.cluster.web.serving.shared_endpoint import SharedEndpoint, is_shared
-from quorumbook.cluster.web.settings import origin_of
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.serving.operations import Operation
+from quorumbook.cluster.services.web.serving.routing import fixed_first, routes_of
+from quorumbook.cluster.services.web.serving.shared_endpoint import SharedEndpoint, is_shared
+from quorumbook.cluster.services.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),

@@ -13,11 +13,11 @@ import orjson
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.change_log import read_changes
-from quorumbook.cluster.catalogue.questions import is_question
-from quorumbook.cluster.catalogue.store import WAIT_SECONDS as STORE_SECONDS
-from quorumbook.cluster.catalogue.store import Store, too_slow
-from quorumbook.cluster.catalogue.tables import (
+from quorumbook.cluster.runtime.catalogue.change_log import read_changes
+from quorumbook.cluster.runtime.catalogue.questions import is_question
+from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS as STORE_SECONDS
+from quorumbook.cluster.runtime.catalogue.store import Store, too_slow
+from quorumbook.cluster.runtime.catalogue.tables import (
     HIDDEN,
     LOST,
     CatalogueError,
@@ -31,11 +31,17 @@ from quorumbook.cluster.catalogue.tables import (
     read_entries,
     write_entry,
 )
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.catalogue.waiting_rules import RULES_PREFIX
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.side_names import checked_names, contradicts, is_up_or_down
-from quorumbook.cluster.web.views.about import MS, About, Evidence, SeriesPeriod, TextChange
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.catalogue.waiting_rules import RULES_PREFIX
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.side_names import checked_names, contradicts, is_up_or_down
+from quorumbook.cluster.services.web.views.about import (
+    MS,
+    About,
+    Evidence,
+    SeriesPeriod,
+    TextChange,
+)
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
 

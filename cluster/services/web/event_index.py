@@ -7,12 +7,12 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.client.search_words import Term, searchable, telling_terms
-from quorumbook.cluster.catalogue.tables import Key
-from quorumbook.cluster.web.catalogue import Catalogue, Kind
-from quorumbook.cluster.web.fairness.long_work import map_in_parts, parts_of
-from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.views.about import SeriesPeriod
+from quorumbook.cluster.runtime.catalogue.tables import Key
+from quorumbook.cluster.services.web.catalogue import Catalogue, Kind
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, parts_of
+from quorumbook.cluster.services.web.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.views.about import SeriesPeriod
 from quorumbook.node.domain.terms import MarketState
 
 EVENTS_SORTED_EACH_TIME: Final = 500

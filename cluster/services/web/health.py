@@ -19,11 +19,11 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from quorumbook.cluster.service.metric_tables import counters, gauges
-from quorumbook.cluster.service.provider_metrics import ProviderMetrics
-from quorumbook.cluster.web.metrics_text import metrics_text
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.http_protocol import WebProtocol
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.services.web.metrics_text import metrics_text
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.http_protocol import WebProtocol
 from quorumbook.node.telemetry.histogram import cumulative
 
 PREFIX: Final = "quorumbook_web"

@@ -23,17 +23,17 @@ from quorumbook.client import (
 )
 from quorumbook.client.commands.batch import run_all
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue import heartbeats as table
-from quorumbook.cluster.catalogue.heartbeats import Heartbeat
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.venue.live_orders import live_orders
-from quorumbook.cluster.web.fairness.command_queue import PART_SIZE, CommandQueue
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.shares import Shares
-from quorumbook.cluster.web.http.callers import Weight
-from quorumbook.cluster.web.login.tables import slot_of
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.views.order_tags import (
+from quorumbook.cluster.runtime.catalogue import heartbeats as table
+from quorumbook.cluster.runtime.catalogue.heartbeats import Heartbeat
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.web.fairness.command_queue import PART_SIZE, CommandQueue
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.shares import Shares
+from quorumbook.cluster.services.web.http.callers import Weight
+from quorumbook.cluster.services.web.login.tables import slot_of
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.views.order_tags import (
     NEVER,
     is_of_key,
     is_renewable,

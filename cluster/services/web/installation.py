@@ -8,12 +8,12 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import POSTGRESQL
 from quorumbook.client.history.location import DATABASE_FILE, FOLDER, VARIABLE, history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import Route, routed
-from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
-from quorumbook.cluster.web.processes import FILE
-from quorumbook.cluster.web.settings import WebSettings, endpoint_of, load_settings
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import Route, routed
+from quorumbook.cluster.services.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.services.web.processes import FILE
+from quorumbook.cluster.services.web.settings import WebSettings, endpoint_of, load_settings
 
 _NAME_SETTINGS: Final = "name the settings of a web process with --config FILE"
 

@@ -5,7 +5,7 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Hashable, Sized
 from typing import Any, Final, TypeVar
 
-from quorumbook.cluster.web.event_index import KEPT_SECONDS
+from quorumbook.cluster.services.web.event_index import KEPT_SECONDS
 
 MARKETS_LISTED_EACH_TIME: Final = 1_000
 LISTS_KEPT: Final = 32

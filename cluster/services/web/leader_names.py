@@ -8,11 +8,11 @@ import unicodedata
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import name_changes, name_skeletons
-from quorumbook.cluster.catalogue.member_tables import state_of
-from quorumbook.cluster.parsing.joiners import without_joiners
-from quorumbook.cluster.parsing.look_alikes import skeleton
-from quorumbook.cluster.web.http.problems import Problem, invalid
+from quorumbook.cluster.runtime.catalogue import name_changes, name_skeletons
+from quorumbook.cluster.runtime.catalogue.member_tables import state_of
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
+from quorumbook.cluster.runtime.parsing.look_alikes import skeleton
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
 
 NAME_CHARACTERS_MAX: Final = 24
 CHANGES_KEPT: Final = 1_000

@@ -6,14 +6,14 @@ from functools import partial
 from typing import Final
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.member_tables import inactive_members
-from quorumbook.cluster.catalogue.refunds import refunded_totals
-from quorumbook.cluster.catalogue.seasons import Season, saved_totals
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.leader_names import remove_name, write_name
-from quorumbook.cluster.web.ranking import Ranking, Trader
-from quorumbook.cluster.web.venue.owners import Owners
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.runtime.catalogue.member_tables import inactive_members
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals
+from quorumbook.cluster.runtime.catalogue.seasons import Season, saved_totals
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.leader_names import remove_name, write_name
+from quorumbook.cluster.services.web.ranking import Ranking, Trader
+from quorumbook.cluster.services.web.venue.owners import Owners
+from quorumbook.cluster.services.web.venue.past import Past
 
 KEPT_SECONDS: Final = 5.0
 SMALL_MOST: Final = 1_000

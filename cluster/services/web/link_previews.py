@@ -7,16 +7,16 @@ from typing import Final
 from urllib.parse import quote
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.catalogue.refunds import refunds_of
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.routes.public import about_event, show_market
-from quorumbook.cluster.web.routes.series import current_period
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.settings import origin_of
-from quorumbook.cluster.web.site.appearance import Appearance
-from quorumbook.cluster.web.site.settings import DEFAULT_NAME
-from quorumbook.cluster.web.views.about import About, with_correction
-from quorumbook.cluster.web.views.odds import odds_text
+from quorumbook.cluster.runtime.catalogue.refunds import refunds_of
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.routes.public import about_event, show_market
+from quorumbook.cluster.services.web.routes.series import current_period
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.site.appearance import Appearance
+from quorumbook.cluster.services.web.site.settings import DEFAULT_NAME
+from quorumbook.cluster.services.web.views.about import About, with_correction
+from quorumbook.cluster.services.web.views.odds import odds_text
 
 SITE: Final = DEFAULT_NAME
 WAIT_SECONDS: Final = 2.0

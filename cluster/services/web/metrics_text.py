@@ -13,7 +13,7 @@ from prometheus_client.exposition import generate_latest
 from prometheus_client.registry import Collector
 from prometheus_client.samples import Sample
 
-from quorumbook.cluster.web.fairness.long_work import end_long_step
+from quorumbook.cluster.services.web.fairness.long_work import end_long_step
 
 _SAMPLES_A_STEP: Final = 100
 

@@ -3,8 +3,8 @@
 import json
 import re
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 
 def write_node_addresses(deployment: Deployment) -> None:

@@ -10,8 +10,8 @@ from urllib.parse import urlencode
 import msgspec
 from prometheus_client.parser import text_string_to_metric_families
 
-from quorumbook.cluster.local.status import TIMEOUT_SECONDS, NodeStatus
-from quorumbook.cluster.monitoring.live_figures import Buckets, quantile
+from quorumbook.cluster.runtime.local.live_figures import Buckets, quantile
+from quorumbook.cluster.runtime.local.status import TIMEOUT_SECONDS, NodeStatus
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch_internal
 

@@ -6,13 +6,13 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import ProblemAnswer
-from quorumbook.cluster.web.routes.account import Balances
-from quorumbook.cluster.web.serving.operations import Access, Operation, Weight
-from quorumbook.cluster.web.serving.shared_endpoint import AgeQuery, is_shared
-from quorumbook.cluster.web.stream.messages import MESSAGES, ErrorMessage
-from quorumbook.cluster.web.stream.order_messages import COMMANDS
-from quorumbook.cluster.web.views.account_event_types import ACCOUNT_EVENTS
+from quorumbook.cluster.services.web.http.problems import ProblemAnswer
+from quorumbook.cluster.services.web.routes.account import Balances
+from quorumbook.cluster.services.web.serving.operations import Access, Operation, Weight
+from quorumbook.cluster.services.web.serving.shared_endpoint import AgeQuery, is_shared
+from quorumbook.cluster.services.web.stream.messages import MESSAGES, ErrorMessage
+from quorumbook.cluster.services.web.stream.order_messages import COMMANDS
+from quorumbook.cluster.services.web.views.account_event_types import ACCOUNT_EVENTS
 
 _PARAMETER: Final = re.compile(r"\{(\w+)(?::(\w+))?\}")
 _TEMPLATE: Final = "#/components/schemas/{name}"

@@ -13,12 +13,12 @@ from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.link_previews import preview_tags
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.site.appearance import Appearance
+from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.shared_answers import Content
+from quorumbook.cluster.services.web.link_previews import preview_tags
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.site.appearance import Appearance
 
 POLICY: Final = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "

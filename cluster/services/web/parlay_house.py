@@ -11,11 +11,11 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.parlay_records import HouseRecord
-from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg, read_offer
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.venue.markets import Markets
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer, OfferedLeg, read_offer
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.venue.markets import Markets
 from quorumbook.node.domain.terms import MarketState
 
 _log = structlog.get_logger()

@@ -6,12 +6,12 @@ from functools import partial
 from typing import Final, TypeVar
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.store import WAIT_SECONDS, Store, now_ms, too_slow
-from quorumbook.cluster.web.fairness.shares import Quota, Shares
-from quorumbook.cluster.web.fairness.token_bucket import Rate, TokenBucket
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.members.partners import Partner, find_partners
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS, Store, now_ms, too_slow
+from quorumbook.cluster.services.web.fairness.shares import Quota, Shares
+from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.members.partners import Partner, find_partners
 
 ALL_UNINVITED_AN_HOUR: Final = 5_000
 """From all addresses together: one person can have many, and each account is kept permanently."""

@@ -3,10 +3,10 @@
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local.side_processes import lock_file, running
-from quorumbook.cluster.service.probe import NO_ANSWER, ask_health
-from quorumbook.cluster.service.probe import STOPPED as STOPPED  # noqa: PLC0414 - the answer of `health_of`
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.runtime.local.side_processes import lock_file, running
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, ask_health
+from quorumbook.cluster.runtime.service.probe import STOPPED as STOPPED  # noqa: PLC0414 - the answer of `health_of`
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config import ConfigError
 
 FILE: Final = "web.toml"

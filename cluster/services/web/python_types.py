@@ -1,4 +1,4 @@
-"""Writes the answers' types of the Python client: `python -m quorumbook.cluster.web.python_types`.
+"""Writes the answers' types of the Python client, when it is run as a module.
 
 They come from the OpenAPI document. That writes amounts as texts and times as integers, so the
 names of the fields decide which become decimals and times.
@@ -9,11 +9,11 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.openapi import make_document
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.openapi import make_document
 
 Schema = Mapping[str, Any]
-FOLDER: Final = Path(__file__).resolve().parents[2] / "client" / "web" / "answers"
+FOLDER: Final = Path(__file__).resolve().parents[3] / "client" / "web" / "answers"
 _PACKAGE: Final = "quorumbook.client.web.answers"
 _WANTED: Final = {
     "markets": ("Status", "EventView", "Score"),
@@ -49,7 +49,7 @@ _OF_OTHERS: Final = (
 )
 _HEAD: Final = """\
 # Generated from the OpenAPI document. Do not edit.
-# Change the web API, and run `python -m quorumbook.cluster.web.python_types`.
+# Change the web API, and run `python -m quorumbook.cluster.services.web.python_types`.
 """
 _ABOUT: Final = "The answers of the web API. A list of them makes a table in `pandas.DataFrame`."
 _LINE_MAX: Final = 100

@@ -8,9 +8,9 @@ from sortedcontainers import SortedList
 from quorumbook.client.history import History
 from quorumbook.client.history.records import Standing
 from quorumbook.client.history.totals import TotalsMark
-from quorumbook.cluster.catalogue.agent_accounts import agents_among, agents_of
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.leader_names import NO_CHANGE, all_names, changed_names
+from quorumbook.cluster.runtime.catalogue.agent_accounts import agents_among, agents_of
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.leader_names import NO_CHANGE, all_names, changed_names
 
 Sort = Literal["profit", "volume"]
 Ask = Callable[[Callable[[History], Any]], Awaitable[Any]]

@@ -9,9 +9,9 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue import reward_terms
-from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms, Settings
-from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms, Settings
+from quorumbook.cluster.runtime.catalogue.store import Store
 
 REFRESH_SECONDS: Final = 5.0
 _CODE: Final = re.compile(r"(?:^|[?&]ref=)(([0-9]{1,10})-[0-9a-f]{8})(?:[&#]|$)")

@@ -15,26 +15,26 @@ import uvicorn
 from picows import WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.common import WSUpgradeResponse
 
-from quorumbook.cluster.service.memory import keep_freeing_memory
-from quorumbook.cluster.service.running import patiently
-from quorumbook.cluster.service.traces import exporting_traces
-from quorumbook.cluster.web.app import fast_endpoints, make_app
-from quorumbook.cluster.web.fairness.metering import metered_task
-from quorumbook.cluster.web.polymarket.sockets import ClobStreams
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.fast_path import FastPath
-from quorumbook.cluster.web.serving.http_protocol import Sockets, WebProtocol
-from quorumbook.cluster.web.serving.metered_app import MeteredApp
-from quorumbook.cluster.web.serving.open_files import connections_allowed
-from quorumbook.cluster.web.settings import WebSettings, origin_of
-from quorumbook.cluster.web.stream.connection import headers_of
-from quorumbook.cluster.web.stream.handshake import Handshake
-from quorumbook.cluster.web.stream.hub import Hub
-from quorumbook.cluster.web.stream.trading_connection import TradingConnection
-from quorumbook.cluster.web.tracing import RequestTracer
+from quorumbook.cluster.runtime.service.memory import keep_freeing_memory
+from quorumbook.cluster.runtime.service.running import patiently
+from quorumbook.cluster.runtime.service.traces import exporting_traces
+from quorumbook.cluster.services.web.adapters.polymarket.sockets import ClobStreams
+from quorumbook.cluster.services.web.app import fast_endpoints, make_app
+from quorumbook.cluster.services.web.fairness.metering import metered_task
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.fast_path import FastPath
+from quorumbook.cluster.services.web.serving.http_protocol import Sockets, WebProtocol
+from quorumbook.cluster.services.web.serving.metered_app import MeteredApp
+from quorumbook.cluster.services.web.serving.open_files import connections_allowed
+from quorumbook.cluster.services.web.settings import WebSettings, origin_of
+from quorumbook.cluster.services.web.stream.connection import headers_of
+from quorumbook.cluster.services.web.stream.handshake import Handshake
+from quorumbook.cluster.services.web.stream.hub import Hub
+from quorumbook.cluster.services.web.stream.trading_connection import TradingConnection
+from quorumbook.cluster.services.web.tracing import RequestTracer
 from quorumbook.node.watchdog import watching_loop
 
-PAGES: Final = Path(__file__).parent / "page" / "dist"
+PAGES: Final = Path(__file__).parents[2] / "web/page/dist"
 STREAM_PATH: Final = b"/v1/stream"
 _BACKLOG: Final = 2_048
 _ACCEPTS: Final = 32

@@ -19,59 +19,59 @@ from quorumbook.client.streams.two_nodes import OneNodeReader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.catalogue.store import LIMITS as STORE_LIMITS
-from quorumbook.cluster.web.admission.policy import Admission
-from quorumbook.cluster.web.admission.vault_condition import VaultCondition
-from quorumbook.cluster.web.adoption import Adoption
-from quorumbook.cluster.web.catalogue import Catalogue, Kind, Subjects
-from quorumbook.cluster.web.event_index import EventIndex
-from quorumbook.cluster.web.fairness.command_queue import CommandQueue
-from quorumbook.cluster.web.fairness.connections import Connections
-from quorumbook.cluster.web.fairness.fair_store import FairStore
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.overload import Overload
-from quorumbook.cluster.web.fairness.owner_rates import OwnerRates
-from quorumbook.cluster.web.fairness.shares import Quota, Share, Shares
-from quorumbook.cluster.web.fairness.unsent_orders import UnsentOrders
-from quorumbook.cluster.web.heartbeats import Heartbeats
-from quorumbook.cluster.web.http.callers import Access, Caller, Weight
-from quorumbook.cluster.web.http.headers import Proxies
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.http.shared_answers import SharedAnswers
-from quorumbook.cluster.web.kept_lists import KeptLists
-from quorumbook.cluster.web.leaderboard import Leaderboard
-from quorumbook.cluster.web.login.logins import Logins
-from quorumbook.cluster.web.login.permissions import open_permissions
-from quorumbook.cluster.web.login.refusals import Refusals
-from quorumbook.cluster.web.login.server_key import ServerKey, read_server_key
-from quorumbook.cluster.web.login.unused_keys import UnusedKeys
-from quorumbook.cluster.web.login.wallet_kinds import keep_forgetting_empty_wallets
-from quorumbook.cluster.web.members.privacy import Privacy
-from quorumbook.cluster.web.members.season_saving import keep_saving_season_totals
-from quorumbook.cluster.web.node_metrics import RecentLatency
-from quorumbook.cluster.web.parlay_house import House
-from quorumbook.cluster.web.play import Play
-from quorumbook.cluster.web.retries import Retries, follow_orders
-from quorumbook.cluster.web.rewards import Rewards
-from quorumbook.cluster.web.settings import WebSettings, endpoint_of
-from quorumbook.cluster.web.tracing import RequestTracer
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.broker_client import BrokerClient
-from quorumbook.cluster.web.venue.chain import Chain
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.followers import Followers
-from quorumbook.cluster.web.venue.forwarded_login import WaitingLogins
-from quorumbook.cluster.web.venue.history_lag import HistoryLag
-from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
-from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
-from quorumbook.cluster.web.venue.market_feed import follow_market
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.own_clock import OwnClock
-from quorumbook.cluster.web.venue.owners import Owners
-from quorumbook.cluster.web.venue.past import LIMITS as HISTORY_LIMITS
-from quorumbook.cluster.web.venue.past import Past
-from quorumbook.cluster.web.venue.pauses import Pauses
-from quorumbook.cluster.web.venue.queue_feed import follow_queues
+from quorumbook.cluster.runtime.catalogue.store import LIMITS as STORE_LIMITS
+from quorumbook.cluster.services.web.admission.policy import Admission
+from quorumbook.cluster.services.web.admission.vault_condition import VaultCondition
+from quorumbook.cluster.services.web.adoption import Adoption
+from quorumbook.cluster.services.web.catalogue import Catalogue, Kind, Subjects
+from quorumbook.cluster.services.web.event_index import EventIndex
+from quorumbook.cluster.services.web.fairness.command_queue import CommandQueue
+from quorumbook.cluster.services.web.fairness.connections import Connections
+from quorumbook.cluster.services.web.fairness.fair_store import FairStore
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.overload import Overload
+from quorumbook.cluster.services.web.fairness.owner_rates import OwnerRates
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
+from quorumbook.cluster.services.web.fairness.unsent_orders import UnsentOrders
+from quorumbook.cluster.services.web.heartbeats import Heartbeats
+from quorumbook.cluster.services.web.http.callers import Access, Caller, Weight
+from quorumbook.cluster.services.web.http.headers import Proxies
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.shared_answers import SharedAnswers
+from quorumbook.cluster.services.web.kept_lists import KeptLists
+from quorumbook.cluster.services.web.leaderboard import Leaderboard
+from quorumbook.cluster.services.web.login.logins import Logins
+from quorumbook.cluster.services.web.login.permissions import open_permissions
+from quorumbook.cluster.services.web.login.refusals import Refusals
+from quorumbook.cluster.services.web.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.services.web.login.unused_keys import UnusedKeys
+from quorumbook.cluster.services.web.login.wallet_kinds import keep_forgetting_empty_wallets
+from quorumbook.cluster.services.web.members.privacy import Privacy
+from quorumbook.cluster.services.web.members.season_saving import keep_saving_season_totals
+from quorumbook.cluster.services.web.node_metrics import RecentLatency
+from quorumbook.cluster.services.web.parlay_house import House
+from quorumbook.cluster.services.web.play import Play
+from quorumbook.cluster.services.web.retries import Retries, follow_orders
+from quorumbook.cluster.services.web.rewards import Rewards
+from quorumbook.cluster.services.web.settings import WebSettings, endpoint_of
+from quorumbook.cluster.services.web.tracing import RequestTracer
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.broker_client import BrokerClient
+from quorumbook.cluster.services.web.venue.chain import Chain
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.followers import Followers
+from quorumbook.cluster.services.web.venue.forwarded_login import WaitingLogins
+from quorumbook.cluster.services.web.venue.history_lag import HistoryLag
+from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads, asker
+from quorumbook.cluster.services.web.venue.kept_feeds import KeptFeeds
+from quorumbook.cluster.services.web.venue.market_feed import follow_market
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.own_clock import OwnClock
+from quorumbook.cluster.services.web.venue.owners import Owners
+from quorumbook.cluster.services.web.venue.past import LIMITS as HISTORY_LIMITS
+from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.venue.pauses import Pauses
+from quorumbook.cluster.services.web.venue.queue_feed import follow_queues
 from quorumbook.node.telemetry.histogram import Histogram
 
 VAULT_SECONDS: Final = 10.0

@@ -7,8 +7,8 @@ from urllib.parse import urlsplit
 
 from msgspec import Meta, Struct, field
 
-from quorumbook.cluster.web.countries import read_place
-from quorumbook.cluster.web.site.settings import SiteSettings, load_site, site_of
+from quorumbook.cluster.services.web.countries import read_place
+from quorumbook.cluster.services.web.site.settings import SiteSettings, load_site, site_of
 from quorumbook.config import ConfigError, Endpoint, fast_deposits
 from quorumbook.config.chain_providers import provider_urls
 from quorumbook.config.loading import convert, read

@@ -7,9 +7,13 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, confirmed_teams, match_titles
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.catalogue.team_names import (
+    MATCH_MARKET,
+    confirmed_teams,
+    match_titles,
+)
+from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 
 _PERIOD: Final = re.compile(r"[a-z0-9-]+ \d\S*( up)?")
 _SCHEDULED: Final = re.compile(r"[a-z0-9-]+ (#\S+|\d{4}-\d\d-\d\dT\S+( up| >\S+)?)")

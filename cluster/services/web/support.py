@@ -5,15 +5,15 @@ from typing import Final, NamedTuple
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.vault_events import VaultEvent, find_events
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.chain.withdrawal_queue import Queued, WithdrawalReader
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.venue.holdings import accounts_of_owner
-from quorumbook.cluster.web.venue.chain import Chain, ChainError
-from quorumbook.cluster.web.venue.stray_transfers import find_stray
-from quorumbook.cluster.web.venue.withdrawals import unsettled_withdrawals
+from quorumbook.cluster.runtime.chain.vault_events import VaultEvent, find_events
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued, WithdrawalReader
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.venue.holdings import accounts_of_owner
+from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.services.web.venue.stray_transfers import find_stray
+from quorumbook.cluster.services.web.venue.withdrawals import unsettled_withdrawals
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

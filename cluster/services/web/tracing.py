@@ -15,8 +15,8 @@ from typing import Final
 import structlog
 
 from quorumbook.client.tracing import sampled_span
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.waits import Stage, Wait, without_overlaps
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.waits import Stage, Wait, without_overlaps
 from quorumbook.config.schema import Tracing
 from quorumbook.node.telemetry.otlp import INTERNAL, SERVER, SPAN_ID_SIZE, TRACE_ID_SIZE, Span
 from quorumbook.node.telemetry.trace_exporter import TraceExporter

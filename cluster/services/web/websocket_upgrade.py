@@ -10,10 +10,10 @@ from typing import Final
 from picows import WSAutoPingStrategy, WSListener, WSUpgradeRequest, WSUpgradeResponseWithListener
 from picows.picows import WSProtocol  # type: ignore[attr-defined] # its types leave it out
 
-from quorumbook.cluster.web.fairness.connections import Connections, Slot
-from quorumbook.cluster.web.fairness.throttled_input import ThrottledInput
-from quorumbook.cluster.web.http.fragments import message_limit
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.fairness.connections import Connections, Slot
+from quorumbook.cluster.services.web.fairness.throttled_input import ThrottledInput
+from quorumbook.cluster.services.web.http.fragments import message_limit
+from quorumbook.cluster.services.web.http.problems import Problem
 
 VERSION: Final = b"13"
 Accept = Callable[[WSUpgradeRequest, str], WSListener | WSUpgradeResponseWithListener]

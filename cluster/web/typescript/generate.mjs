@@ -8,8 +8,8 @@ const FILE = 'src/schema.ts';
 const PYTHON = process.env.PYTHON ?? '../../../.venv/bin/python';
 const PROGRAM = `
 import json
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.openapi import make_document
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.openapi import make_document
 print(json.dumps(make_document(OPERATIONS, "0")))
 `;
 

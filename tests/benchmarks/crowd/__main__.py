@@ -17,7 +17,7 @@ from typing import Any, Final, NamedTuple
 import click
 import uvloop
 
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks.crowd import private_joints, public_joints
 from tests.benchmarks.crowd.exchange import Exchange, crowded_exchange
 from tests.benchmarks.crowd.goals import Figures

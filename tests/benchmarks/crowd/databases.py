@@ -10,8 +10,8 @@ from typing import Final
 import click
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.history.binding import prepare
 from tests.benchmarks.crowd.processor_time import seconds_of
 from tests.support.history.postgresql_server import PostgresqlServer
 

@@ -18,14 +18,14 @@ import orjson
 from quorumbook.chaos.measure.cluster import temporary_cluster
 from quorumbook.client.history import History
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
-from quorumbook.cluster.deploy.programs import CLAIMER, RECORDER, WEB
-from quorumbook.cluster.deploy.starter import start_program, state_of
-from quorumbook.cluster.deploy.web import prepare_web, start_web
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.side_processes import running, stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.roles import protect_cluster
+from quorumbook.cluster.operations.deploy.programs import CLAIMER, RECORDER, WEB
+from quorumbook.cluster.operations.deploy.starter import start_program, state_of
+from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.side_processes import running, stop_side_processes
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from tests.benchmarks.crowd import filling
 from tests.benchmarks.crowd.past import add_past
 from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children

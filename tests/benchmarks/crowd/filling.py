@@ -12,12 +12,12 @@ import uvloop
 from nacl.signing import SigningKey
 
 from quorumbook.client.wallet import KeyRegistry, Wallet
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.flow_setup import execute
-from quorumbook.cluster.local.deployment import Deployment, read_key
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import await_settled, deposit
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.flow_setup import execute
+from quorumbook.cluster.runtime.local.deployment import Deployment, read_key
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, deposit
 from quorumbook.node.domain import commands, limits, terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowd.size import (

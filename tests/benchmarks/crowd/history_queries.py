@@ -15,11 +15,11 @@ import click
 
 from quorumbook.client.history import History
 from quorumbook.client.history.revenue import ALL, DAY_NS
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.history.daily_sums import mark_summed
-from quorumbook.cluster.history.totals import catch_up_totals, mark_totaled
-from quorumbook.cluster.web.leader_names import write_name
-from quorumbook.cluster.web.ranking import Ranking
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.history.daily_sums import mark_summed
+from quorumbook.cluster.services.history.totals import catch_up_totals, mark_totaled
+from quorumbook.cluster.services.web.leader_names import write_name
+from quorumbook.cluster.services.web.ranking import Ranking
 from quorumbook.node.protocol.messages import EXECUTIONS
 from tests.benchmarks.crowd.databases import (
     KINDS,

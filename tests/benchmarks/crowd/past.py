@@ -9,9 +9,9 @@ from quorumbook.client.history.candles import HOUR_NS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import ALL, DAY_NS
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.catalogue.tables import _FIELDS, _digest
-from quorumbook.cluster.history.partitions import Partitions
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue.tables import _FIELDS, _digest
+from quorumbook.cluster.services.history.partitions import Partitions
 from tests.benchmarks.crowd.filling import DESCRIPTION, RULES, address_of
 from tests.benchmarks.crowd.size import ANSWERS, CARDS, FRONT_MARKETS, Size, event_of
 from tests.benchmarks.crowd.visit import LINES

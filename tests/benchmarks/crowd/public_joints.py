@@ -16,7 +16,7 @@ from typing import Final
 
 import click
 
-from quorumbook.cluster.load.delivery import frame_offsets
+from quorumbook.cluster.demo.load.delivery import frame_offsets
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowd import goals, visit
 from tests.benchmarks.crowd.exchange import Exchange

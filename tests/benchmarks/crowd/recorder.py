@@ -12,8 +12,8 @@ from typing import Final
 import click
 
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.history.expiry import set_expiry
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history.expiry import set_expiry
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.consensus.log_group import build_group
 from quorumbook.node.domain import terms
 from tests.benchmarks.crowd.databases import (

@@ -14,7 +14,7 @@ from playwright.sync_api import Page
 from tests.benchmarks.crowd import visit
 from tests.benchmarks.crowd.exchange import crowded_exchange
 from tests.benchmarks.crowd.size import Size
-from tests.cluster.web.test_page import chromium
+from tests.cluster.services.web.test_page import chromium
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(1_800)]
 

@@ -108,7 +108,9 @@ def _lasting() -> float:
 
 def _polls(build: Build) -> bool:
     """Return whether the build has the page of release 0.6.0 or an older one."""
-    return "changes_only" not in (build.folder / "cluster/web/stream/messages.py").read_text()
+    return (
+        "changes_only" not in (build.folder / "cluster/services/web/stream/messages.py").read_text()
+    )
 
 
 def measure(stage: Stage, load: Load, build: Build) -> Results:

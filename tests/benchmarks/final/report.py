@@ -4,7 +4,7 @@ from collections import defaultdict
 from statistics import median
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.runtime.output.console import print_table
 
 Results = dict[str, dict[str, float]]
 """The figures of each load."""

@@ -14,9 +14,9 @@ from playwright.sync_api import Page
 
 from tests.benchmarks.final.night import open_event, resolve
 from tests.benchmarks.final.traffic import DELAY_SECONDS, IN_USE_SECONDS, Request, Traffic
-from tests.cluster.web.test_crowd import Site, site
-from tests.cluster.web.test_page import chromium
-from tests.cluster.web.test_streams import order
+from tests.cluster.services.web.test_crowd import Site, site
+from tests.cluster.services.web.test_page import chromium
+from tests.cluster.services.web.test_streams import order
 from tests.support.web.browser import Browser
 
 __all__ = ["chromium", "site"]

@@ -19,7 +19,7 @@ from quorumbook.client import Client
 from quorumbook.client.event_types.private_events import OrderClosed, OrderFilled
 from quorumbook.client.parlay_legs import ParlayLeg, is_parlay, parlay_price
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange

@@ -19,8 +19,8 @@ from math import prod
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
-from quorumbook.cluster.catalogue.parlay_prices import (
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
+from quorumbook.cluster.runtime.catalogue.parlay_prices import (
     LEAST_PRICE,
     Bet,
     Leg,
@@ -28,16 +28,19 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     check_bet,
     price_of,
 )
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
-from quorumbook.cluster.markets.maker.house.losses import RecentLosses, within_limits
-from quorumbook.cluster.markets.maker.house.offers import offered_leg
-from quorumbook.cluster.markets.maker.leg_values import LegValue
-from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.maker.odds_lines import read_lines
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings, parlay_settings
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.services.markets.maker.house.losses import RecentLosses, within_limits
+from quorumbook.cluster.services.markets.maker.house.offers import offered_leg
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
+from quorumbook.cluster.services.markets.sports.parlay_settings import (
+    ParlaySettings,
+    parlay_settings,
+)
 from tests.support.guides_house import guides_house
 from tests.support.league import SOURCE
 from tests.support.markets import USDC, file_of

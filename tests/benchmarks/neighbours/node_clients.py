@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook import Client, ClientError, Intent, NewOrder, RejectedError, load_key
-from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.node.domain import terms
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.command_frames import CommandFrames

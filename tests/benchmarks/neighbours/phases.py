@@ -22,8 +22,8 @@ from typing import Any, Final, NamedTuple, TypeVar
 
 import uvloop
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.output.console import print_table
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks.neighbours import node_clients, web_clients
 from tests.benchmarks.neighbours.target import Greedy, Samples, Target
 from tests.support.signed_exchange import SignedExchange

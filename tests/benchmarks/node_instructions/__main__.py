@@ -16,7 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.instructions import Counts, compare
 

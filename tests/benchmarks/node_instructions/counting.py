@@ -23,8 +23,8 @@ from typing import Final
 import uvloop
 
 from quorumbook import Client, Intent
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from tests.benchmarks.builds import THIS
 from tests.benchmarks.signed_commands import MARKET, Stage
 

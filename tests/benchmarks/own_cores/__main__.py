@@ -27,8 +27,8 @@ from typing import Final
 
 import uvloop
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.by_turns import Figures, print_ratios, ratios_of, take_turns
 from tests.benchmarks.own_cores.model_node import ARE_CORES_SHARED

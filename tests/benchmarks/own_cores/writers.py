@@ -6,9 +6,9 @@ from collections import deque
 from itertools import count, pairwise
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import frame_offsets
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import frame_offsets
+from quorumbook.cluster.runtime.local.deployment import read_key
 from quorumbook.node.domain import terms
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.signed_writes import WriteSigner

@@ -25,9 +25,9 @@ from nacl.signing import SignedMessage, SigningKey
 from quorumbook import Client, Intent, TimeInForce
 from quorumbook.client import load_key
 from quorumbook.client.local_cluster import find_cluster
-from quorumbook.cluster.load import bulk_session
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import Delivery, frame_offsets, latencies
+from quorumbook.cluster.demo.load import bulk_session
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import Delivery, frame_offsets, latencies
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, GTC, POST_ONLY
 from quorumbook.node.protocol.command_frames import CommandFrames

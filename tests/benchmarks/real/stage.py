@@ -18,10 +18,10 @@ import uvloop
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.load.replaying import operator_session
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.public_file.exchange_file import LAUNCH_LIMITS
+from quorumbook.cluster.demo.load.replaying import operator_session
+from quorumbook.cluster.operations.public_file.exchange_file import LAUNCH_LIMITS
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks import restart
 from tests.benchmarks.builds import Build
 from tests.benchmarks.crowd.processor_time import seconds_with_children

@@ -30,24 +30,28 @@ import uvloop
 from msgspec.structs import replace
 from starlette.routing import Route
 
-from quorumbook.cluster.deploy.history import start_history
-from quorumbook.cluster.deploy.web import prepare_web
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.local.deployment import ensure_key
-from quorumbook.cluster.output.console import print_table
-from quorumbook.cluster.venue.roles import grant_role
-from quorumbook.cluster.web import server
-from quorumbook.cluster.web.app import all_routes
-from quorumbook.cluster.web.forkast.access import make_token
-from quorumbook.cluster.web.http.callers import Access
-from quorumbook.cluster.web.http.fragments import MESSAGE_BYTES_MAX
-from quorumbook.cluster.web.login.logins import COOKIE, new_operator_token
-from quorumbook.cluster.web.polymarket import identifiers
-from quorumbook.cluster.web.polymarket.credentials import Credentials, Login, create_credentials
-from quorumbook.cluster.web.polymarket.sockets import MARKET_PATH, USER_PATH
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.routing import ByMethod
-from quorumbook.cluster.web.settings import RateSettings, WebSettings, load_settings
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.operations.deploy.history import start_history
+from quorumbook.cluster.operations.deploy.web import prepare_web
+from quorumbook.cluster.runtime.local.deployment import ensure_key
+from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.web import server
+from quorumbook.cluster.services.web.adapters.forkast.access import make_token
+from quorumbook.cluster.services.web.adapters.polymarket import identifiers
+from quorumbook.cluster.services.web.adapters.polymarket.credentials import (
+    Credentials,
+    Login,
+    create_credentials,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.sockets import MARKET_PATH, USER_PATH
+from quorumbook.cluster.services.web.app import all_routes
+from quorumbook.cluster.services.web.http.callers import Access
+from quorumbook.cluster.services.web.http.fragments import MESSAGE_BYTES_MAX
+from quorumbook.cluster.services.web.login.logins import COOKIE, new_operator_token
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.routing import ByMethod
+from quorumbook.cluster.services.web.settings import RateSettings, WebSettings, load_settings
 from quorumbook.node.domain.terms import Role
 from tests.benchmarks.routes import inputs, stage
 from tests.benchmarks.routes.inputs import Input

@@ -8,8 +8,12 @@ from urllib.parse import quote, urlencode
 
 from msgspec import inspect
 
-from quorumbook.cluster.web.serving.http_protocol import HEAD_BYTES_MAX, HEADERS_MAX
-from quorumbook.cluster.web.serving.request_input import BODY_BYTES_MAX, ESCAPES_MAX, PARAMETERS_MAX
+from quorumbook.cluster.services.web.serving.http_protocol import HEAD_BYTES_MAX, HEADERS_MAX
+from quorumbook.cluster.services.web.serving.request_input import (
+    BODY_BYTES_MAX,
+    ESCAPES_MAX,
+    PARAMETERS_MAX,
+)
 
 ADDRESS_BYTES: Final = HEAD_BYTES_MAX - 1_000
 _BODY_BYTES: Final = BODY_BYTES_MAX - 2_000

@@ -23,8 +23,8 @@ from quorumbook.chaos.real.node_process import FAIL_STOPPED, KILLED, NodeFailedE
 from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.schedule import Schedule
 from quorumbook.chaos.real.timeline import Timeline
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.status import NodeStatus
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.status import NodeStatus
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from quorumbook.chaos.report.publish import publish
 from quorumbook.chaos.report.run_report import Figure, from_json, to_json
 from quorumbook.chaos.report.table import page_of
 from quorumbook.chaos.report.target import TARGET_FILE
-from quorumbook.cluster.output.source_commit import UNKNOWN, source_commit
+from quorumbook.cluster.runtime.output.source_commit import UNKNOWN, source_commit
 from tests.chaos.report.test_run_report import report, violated
 
 

@@ -16,7 +16,7 @@ from quorumbook.chaos.report.run_report import (
 )
 from quorumbook.chaos.report.section import duration
 from quorumbook.chaos.report.table import page_of, print_report
-from quorumbook.cluster.output.source_commit import UNKNOWN
+from quorumbook.cluster.runtime.output.source_commit import UNKNOWN
 
 VOID = {"meta"}
 NASTY = "<script>alert('1')</script> & \"quoted\""

@@ -6,9 +6,9 @@ import pytest
 
 from quorumbook.chaos.simulation.disasters import HALTS
 from quorumbook.chaos.simulation.seed_run import Case, run_case
-from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
-from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
-from quorumbook.cluster.settlement.settler.freeze_check import FreezeCheck
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupWait
+from quorumbook.cluster.services.settlement.settler.credit_check import CreditCheck
+from quorumbook.cluster.services.settlement.settler.freeze_check import FreezeCheck
 
 pytestmark = pytest.mark.integration
 

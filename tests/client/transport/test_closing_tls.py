@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address, Connection
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
 
 pytestmark = pytest.mark.integration
 

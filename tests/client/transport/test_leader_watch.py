@@ -19,7 +19,7 @@ from quorumbook.client import Client
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.service.source import SILENCE_SECONDS
+from quorumbook.cluster.runtime.service.source import SILENCE_SECONDS
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.protocol import messages
 

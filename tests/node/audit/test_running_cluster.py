@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import await_agreement
+from quorumbook.cluster.demo.load.demonstration import await_agreement
 from quorumbook.node.audit.trail import read_lines
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

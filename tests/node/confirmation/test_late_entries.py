@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook.cluster.output.late_report import late_lines
+from quorumbook.cluster.runtime.output.late_report import late_lines
 from quorumbook.node.confirmation.late_effects import Assessment, Effect, assess, sizes_before
 from quorumbook.node.confirmation.late_entries import DAY_NS, LateEntries, share_of
 from quorumbook.node.confirmation.saved import Saved, decode_saved, encode_saved

@@ -11,8 +11,8 @@ import pytest
 from quorumbook.client import Client, ClientTiming, StreamGap, SubscriptionRefusedError, load_key
 from quorumbook.client.event_types.event_header import parse_header
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.load.flow import write_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow import write_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.feeds.replay import Replay
 from quorumbook.node.protocol import messages

@@ -9,9 +9,9 @@ import pytest
 
 from quorumbook.client import Client
 from quorumbook.client.errors import ClientError
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import stop_all
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

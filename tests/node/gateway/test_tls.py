@@ -19,7 +19,7 @@ from quorumbook.client.errors import NotConnectedError
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport import connection as client_side
 from quorumbook.client.transport.tls import client_context
-from quorumbook.cluster.local.certificates import make_authority
+from quorumbook.cluster.runtime.local.certificates import make_authority
 from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages

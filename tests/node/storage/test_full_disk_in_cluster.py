@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, load_key
-from quorumbook.cluster.load.demonstration import await_agreement
-from quorumbook.cluster.load.flow import write_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.local.processes import await_leader
+from quorumbook.cluster.demo.load.demonstration import await_agreement
+from quorumbook.cluster.demo.load.flow import write_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.runtime.local.processes import await_leader
 from tests.node.consensus.journal.test_preallocation import fill
 from tests.support.commands.frames import split_frames
 from tests.support.small_disk import small_disk_at

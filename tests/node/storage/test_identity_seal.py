@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-import quorumbook.cluster.local.cluster_key
-from quorumbook.cluster.local.cluster_key import ClusterKey
-from quorumbook.cluster.local.secret_files import replace
+import quorumbook.cluster.runtime.local.cluster_key
+from quorumbook.cluster.runtime.local.cluster_key import ClusterKey
+from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.config import Member
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.storage.data_directory import DataDirectory
@@ -82,7 +82,7 @@ def test_writing_the_identity_checksum_during_a_key_rotation_does_not_prevent_a_
         seal_identity(directory)
         replace(file, content)
 
-    monkeypatch.setattr(quorumbook.cluster.local.cluster_key, "replace", replace_late)
+    monkeypatch.setattr(quorumbook.cluster.runtime.local.cluster_key, "replace", replace_late)
     ClusterKey(directory.root.parent, [Member(1, "127.0.0.1", 1, 2, 3)]).announce()
     assert len(directory.cluster_key.read_bytes()) == 64
     require_identity(directory)

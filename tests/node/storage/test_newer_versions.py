@@ -6,7 +6,7 @@ from pathlib import Path
 import google_crc32c
 import pytest
 
-from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.config import ConfigError, load_node
 from quorumbook.node.audit.archive import back_up, restore_backup
 from quorumbook.node.audit.verify import verify

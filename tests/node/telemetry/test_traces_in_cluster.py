@@ -9,7 +9,7 @@ from typing import NamedTuple
 import pytest
 
 from quorumbook.client import Client, SyncClient, trace_context
-from quorumbook.cluster.settlement.bound_vault import deposit
+from quorumbook.cluster.services.settlement.bound_vault import deposit
 from tests.support.node.trace_receiver import ReceivedSpan, TraceReceiver, trace_receiver
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.local.certificates import make_authority
+from quorumbook.cluster.runtime.local.certificates import make_authority
 from quorumbook.node.tls.expiry_watch import ExpiryWatch
 from tests.support.node.certificate_files import credentials
 

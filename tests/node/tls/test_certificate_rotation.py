@@ -12,11 +12,11 @@ import pytest
 import uvloop
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.local.certificates import Certificates
-from quorumbook.cluster.local.cluster_key import ClusterKey
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.local.certificates import Certificates
+from quorumbook.cluster.runtime.local.cluster_key import ClusterKey
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.consensus.peers.peer_handshake import Handshake, PeerIdentity
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.storage.data_directory import DataDirectory

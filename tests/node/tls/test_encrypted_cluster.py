@@ -10,14 +10,14 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.programs import RECORDER, WEB
-from quorumbook.cluster.load.demonstration import await_agreement, free_base_port
-from quorumbook.cluster.local.certificates import Certificates, make_client_port
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.processes import await_leader, await_stopped, stop_all
-from quorumbook.cluster.local.status import fetch
-from quorumbook.cluster.releases.services import why_unready
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import await_agreement, free_base_port
+from quorumbook.cluster.operations.deploy.programs import RECORDER, WEB
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.cluster.runtime.local.certificates import Certificates, make_client_port
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, await_stopped, stop_all
+from quorumbook.cluster.runtime.local.status import fetch
 from quorumbook.config import Endpoint
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

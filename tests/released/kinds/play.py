@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.moderation_tables import set_role
-from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day
-from quorumbook.cluster.catalogue.reward_terms import day_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import set_role
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_of
 from tests.released import comparison
 from tests.released.exchange.stored import name_markets_file
 from tests.released.installed import Cluster, Installed, pack, replayed, unpack_cluster

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final, TypeVar
 
 from quorumbook import Client, ClientError
-from quorumbook.cluster.markets.maker.wallet import maker_address
+from quorumbook.cluster.services.markets.maker.wallet import maker_address
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster
 from tests.released.kinds.member import until
 

@@ -8,9 +8,9 @@ from typing import Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.history.rebuild import rebuild
+from quorumbook.cluster.services.history.rebuild import rebuild
 from quorumbook.node.domain.groups import NEWEST_RULES
-from tests.cluster.history.kills import TABLES, counts, digest
+from tests.cluster.services.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, replayed
 from tests.released.report import Report
 from tests.released.rolling import lots_of, open_market

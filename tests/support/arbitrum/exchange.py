@@ -8,8 +8,8 @@ from functools import partial
 from http.client import HTTPConnection
 
 from quorumbook.client import Client, RejectedError, SyncClient
-from quorumbook.cluster.deploy.settlement import METRICS_PORT, SettlementOptions
-from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.operations.deploy.settlement import METRICS_PORT, SettlementOptions
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
 from quorumbook.node.domain.limits import Limit
 from tests.support.arbitrum.site import Site
 from tests.support.exchanges import running_exchange

@@ -6,11 +6,11 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
-from quorumbook.cluster.deploy.settlement import METRICS_PORT
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.settlement import METRICS_PORT
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.venue.clients import read
 from tests.support.arbitrum.exchange import metric
 from tests.support.arbitrum.site import Site, running_site
 from tests.support.exchanges import Operators

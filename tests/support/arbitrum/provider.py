@@ -14,7 +14,7 @@ from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
 from web3 import Web3
 
-from quorumbook.cluster.chain.data_fee import NODE_INTERFACE
+from quorumbook.cluster.runtime.chain.data_fee import NODE_INTERFACE
 from tests.support.arbitrum.chain import BLOCK_OFFSET
 from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
 

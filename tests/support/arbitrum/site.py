@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy import settlement
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy import settlement
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum

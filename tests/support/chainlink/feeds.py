@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.chainlink.contracts import compiled

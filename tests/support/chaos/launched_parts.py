@@ -9,7 +9,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.real.half_working.parts import Parts
 from quorumbook.chaos.real.half_working.relay import Relay
-from quorumbook.cluster.chain import wallet
+from quorumbook.cluster.runtime.chain import wallet
 from quorumbook.config import Endpoint, load_profile
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.history.binding import prepare
+from quorumbook.cluster.services.history.binding import prepare
 from tests.support.paths import ROOT
 
 VARIABLE: Final = "QUORUMBOOK_CITUS"

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.queries import History
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.terms import AccountMode, EventKind, Intent
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.messages import VENUE

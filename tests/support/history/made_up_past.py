@@ -18,10 +18,10 @@ from quorumbook.client.history.event_log import WHOLE_ENTRY, pack_frames
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS
-from quorumbook.cluster.history.binding import create_tables
-from quorumbook.cluster.history.daily_sums import catch_up
-from quorumbook.cluster.history.partitions import Partitions
-from quorumbook.cluster.history.totals import catch_up_totals
+from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.daily_sums import catch_up
+from quorumbook.cluster.services.history.partitions import Partitions
+from quorumbook.cluster.services.history.totals import catch_up_totals
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, CLOSED, OPEN, RESOLVED
 from quorumbook.node.domain.vault_events import BATCH_CUT, BATCHES_SETTLED

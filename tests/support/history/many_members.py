@@ -22,18 +22,18 @@ from quorumbook.client.history.records import EntryType, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
 from quorumbook.client.history.source import update_source
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.name_skeletons import is_look_alike
-from quorumbook.cluster.catalogue.refunds import refunds_of, refunds_since
-from quorumbook.cluster.catalogue.seasons import begin_season
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.history.totals import mark_totaled
-from quorumbook.cluster.moderation.refunding import note_page
-from quorumbook.cluster.moderation.top_up import read_holdings
-from quorumbook.cluster.web.members.bettors import count_bettors
-from quorumbook.cluster.web.members.listing import list_members
-from quorumbook.cluster.web.members.partners import FILLS, find_partners
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.name_skeletons import is_look_alike
+from quorumbook.cluster.runtime.catalogue.refunds import refunds_of, refunds_since
+from quorumbook.cluster.runtime.catalogue.seasons import begin_season
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.totals import mark_totaled
+from quorumbook.cluster.services.play.moderation.refunding import note_page
+from quorumbook.cluster.services.play.moderation.top_up import read_holdings
+from quorumbook.cluster.services.web.members.bettors import count_bettors
+from quorumbook.cluster.services.web.members.listing import list_members
+from quorumbook.cluster.services.web.members.partners import FILLS, find_partners
 from quorumbook.node.domain.events import FILLED_SIZE, ORDER_FILLED
 from quorumbook.node.domain.terms import RESOLVED
 from quorumbook.node.protocol.messages import EXECUTIONS

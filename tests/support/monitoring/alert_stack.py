@@ -18,7 +18,7 @@ from urllib.parse import urlencode
 
 import pytest
 
-from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.deployment import Deployment
 from tests.support.free_ports import free_ports
 from tests.support.monitoring.rule_file import FOLDER
 

@@ -8,8 +8,8 @@ from typing import Final
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.timing import ClientTiming
-from quorumbook.cluster.load.bulk_session import BulkSession
-from quorumbook.cluster.load.delivery import frame_offsets
+from quorumbook.cluster.demo.load.bulk_session import BulkSession
+from quorumbook.cluster.demo.load.delivery import frame_offsets
 from quorumbook.node.domain.terms import GTC, Intent
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.support.monitoring.caused_alerts import repeating

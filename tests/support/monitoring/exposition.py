@@ -12,14 +12,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.http_server import Readings
 from quorumbook.client.agent.server import AgentServer
-from quorumbook.cluster.backups.metrics import BackupMetrics
-from quorumbook.cluster.backups.schedule import Periods, Schedule
-from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
-from quorumbook.cluster.granter import GranterStatus
-from quorumbook.cluster.history.exporter import Exporter
-from quorumbook.cluster.history.metrics import PublisherMetrics, RecorderMetrics
-from quorumbook.cluster.history.progress import Progress, PublisherProgress
-from quorumbook.cluster.launch.upkeep.reporter import (
+from quorumbook.cluster.operations.launch.upkeep.reporter import (
     DATABASE,
     DUMPED,
     STATUS,
@@ -27,23 +20,30 @@ from quorumbook.cluster.launch.upkeep.reporter import (
     Reporter,
     Status,
 )
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
-from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
-from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.rewards.status import PayerStatus
-from quorumbook.cluster.service.provider_metrics import ProviderMetrics
-from quorumbook.cluster.service.steps import StepMetrics
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
-from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
-from quorumbook.cluster.settlement.claimer.relay_limits import Limits, RelayCounts
-from quorumbook.cluster.settlement.claimer.relayer import Relayer
-from quorumbook.cluster.settlement.published.audit import Audit
-from quorumbook.cluster.settlement.published.following import Follower
-from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.runtime.service.provider_metrics import ProviderMetrics
+from quorumbook.cluster.runtime.service.steps import StepMetrics
+from quorumbook.cluster.services.backups.metrics import BackupMetrics
+from quorumbook.cluster.services.backups.schedule import Periods, Schedule
+from quorumbook.cluster.services.history.exporter import Exporter
+from quorumbook.cluster.services.history.metrics import PublisherMetrics, RecorderMetrics
+from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.services.markets.resolvers.resolver import ResolverStatus
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.play.granter import GranterStatus
+from quorumbook.cluster.services.rewards.status import PayerStatus
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.claimer import ClaimerStatus
+from quorumbook.cluster.services.settlement.claimer.metrics import ClaimerMetrics
+from quorumbook.cluster.services.settlement.claimer.relay_limits import Limits, RelayCounts
+from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
+from quorumbook.cluster.services.settlement.published.audit import Audit
+from quorumbook.cluster.services.settlement.published.following import Follower
+from quorumbook.cluster.services.settlement.settler.metrics import SettlerMetrics
 from quorumbook.contracts.providers.health import Health
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld

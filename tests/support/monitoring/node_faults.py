@@ -25,14 +25,14 @@ from quorumbook.chaos.real.clients import misbehaving_client
 from quorumbook.chaos.real.tracer import late_syncs
 from quorumbook.chaos.real.volume import Volume
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.local.addresses import addresses_in_use
-from quorumbook.cluster.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
-from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.local.processes import await_leader, signal_node, start_node
-from quorumbook.cluster.local.programs import Program
-from quorumbook.cluster.local.status import fetch_status
-from quorumbook.cluster.members.changing import MemberChanges
-from quorumbook.cluster.members.wishes import Place, Wish
+from quorumbook.cluster.operations.members.changing import MemberChanges
+from quorumbook.cluster.operations.members.wishes import Place, Wish
+from quorumbook.cluster.runtime.local.addresses import addresses_in_use
+from quorumbook.cluster.runtime.local.certificates import AUTHORITY_FOLDER, Signer, make_peer
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST
+from quorumbook.cluster.runtime.local.processes import await_leader, signal_node, start_node
+from quorumbook.cluster.runtime.local.programs import Program
+from quorumbook.cluster.runtime.local.status import fetch_status
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_segment import segment_name
 from quorumbook.node.consensus.journal.synced_position import POSITION_FILE, read_position

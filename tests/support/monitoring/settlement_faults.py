@@ -6,12 +6,12 @@ from typing import Any, Final
 
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
-from quorumbook.cluster.settlement.procedures import rotation
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, write
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
+from quorumbook.cluster.services.settlement.procedures import rotation
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, make_key, read_key
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload, write
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak

@@ -9,7 +9,7 @@ import time
 from pathlib import Path
 
 from quorumbook import Client, Intent
-from quorumbook.cluster.local.deployment import read_key
+from quorumbook.cluster.runtime.local.deployment import read_key
 
 
 async def trade(key: Path, authorities: Path, enough: Path, nodes: list[str]) -> None:

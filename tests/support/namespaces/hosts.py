@@ -7,7 +7,7 @@ from typing import Final
 
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
 from tests.support.namespaces.network import Machine, Network
 
 URL: Final = "https://trade.example"

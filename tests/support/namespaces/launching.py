@@ -13,7 +13,7 @@ from typing import Any, Final
 
 import pytest
 
-from quorumbook.cluster.machines.roles import read_roles
+from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.contracts import deploy, toolchain
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch.invitations import invitations_in
+from quorumbook.cluster.operations.launch.invitations import invitations_in
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import (
     NEW_OPERATOR,

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorumbook.cluster.local.certificates import (
+from quorumbook.cluster.runtime.local.certificates import (
     Signer,
     make_authority,
     make_client_port,

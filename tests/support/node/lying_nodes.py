@@ -6,7 +6,7 @@ from contextlib import contextmanager, suppress
 from threading import Thread
 
 from quorumbook.client.formats import records
-from quorumbook.cluster.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.fields import field_i16
 from tests.support.node.lossy_relay import LossyRelay

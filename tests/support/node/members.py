@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from tests.support.paths import ROOT
 
 QUICK_CATCH_UP: Final = "\n[timing]\ncatch_up_ms = 200\n"

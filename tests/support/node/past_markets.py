@@ -12,9 +12,9 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number, rules_hash
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader, start_node, stop_nodes
-from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, start_node, stop_nodes
+from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import MARKET_CLOSE, MARKET_RESOLVE
 from quorumbook.node.engine.venue import Venue, restore

@@ -8,8 +8,8 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client
 from quorumbook.client.keys import load_key
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.load.approved_accounts import approve_brokers
-from quorumbook.cluster.local.deployment import open_deployment
+from quorumbook.cluster.demo.load.approved_accounts import approve_brokers
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.reference.public_file import SERVER
 

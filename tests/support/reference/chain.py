@@ -6,10 +6,10 @@ from typing import Any, Final
 
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.deployment import deploy_usdc
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
-from quorumbook.cluster.rehearsal.processes import Process
+from quorumbook.cluster.demo.rehearsal.processes import Process
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.deployment import deploy_usdc
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
 from quorumbook.contracts import anvil, deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import need_anvil

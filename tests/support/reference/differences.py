@@ -1,6 +1,6 @@
 """The one list of all that may differ between the launch guide's exchange and the reference one.
 
-tests/cluster/launch/test_reference.py fails on any other difference.
+tests/cluster/operations/launch/test_reference.py fails on any other difference.
 """
 
 from collections.abc import Mapping

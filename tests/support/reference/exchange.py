@@ -23,26 +23,26 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.local_cluster import find_cluster
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.deploy.programs import BACKUP, CHAIN, PROGRAMS, WEB
-from quorumbook.cluster.launch import operator_folder
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.invitations import invitations_in
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.kept_secrets import OWNER_VARIABLE
-from quorumbook.cluster.launch.leading import GAS_KEY, launch
-from quorumbook.cluster.launch.messages import Agreement, public_of
-from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.waiting import Waits, retried
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import write_key
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.output.failure import VOTE_COUNTED
-from quorumbook.cluster.public_file.exchange_file import FILE, exchange_text
-from quorumbook.cluster.rehearsal.processes import Process
-from quorumbook.cluster.releases.services import why_unready
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.rehearsal.processes import Process
+from quorumbook.cluster.operations.deploy.programs import BACKUP, CHAIN, PROGRAMS, WEB
+from quorumbook.cluster.operations.launch import operator_folder
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.invitations import invitations_in
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.kept_secrets import OWNER_VARIABLE
+from quorumbook.cluster.operations.launch.leading import GAS_KEY, launch
+from quorumbook.cluster.operations.launch.messages import Agreement, public_of
+from quorumbook.cluster.operations.launch.people import Operator, Person
+from quorumbook.cluster.operations.launch.waiting import Waits, retried
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, exchange_text
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.cluster.runtime.local.deployment import write_key
+from quorumbook.cluster.runtime.output.failure import VOTE_COUNTED
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.config import Endpoint
 from quorumbook.config.sealed_files import read_unsealed
 from quorumbook.contracts.addresses import checksummed, parse_address
@@ -100,7 +100,9 @@ class ReferenceExchange:
         if python != sys.executable:  # An older build's nodes know only its own rules.
             asked = "from quorumbook.node.domain.groups import NEWEST_RULES; print(NEWEST_RULES)"
             rules = int(subprocess.check_output([python, "-I", "-c", asked]))
-            ending.enter_context(patch("quorumbook.cluster.launch.settings.NEWEST_RULES", rules))
+            ending.enter_context(
+                patch("quorumbook.cluster.operations.launch.settings.NEWEST_RULES", rules)
+            )
         with patch("os.fsync", lambda _: None):  # Only in this process, for 2,000 scratch files.
             self._launch(keys)
         self.vault, self.usdc = self.agreement.vault, file.vault.usdc

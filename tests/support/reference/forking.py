@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryFile
 
-from quorumbook.cluster.local.fork_server import ForkServer
-from quorumbook.cluster.rehearsal.processes import QUORUMBOOK, Process, harmless_variables
+from quorumbook.cluster.demo.rehearsal.processes import QUORUMBOOK, Process, harmless_variables
+from quorumbook.cluster.runtime.local.fork_server import ForkServer
 
 
 def fork_server(python: str) -> ForkServer:

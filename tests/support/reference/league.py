@@ -9,9 +9,9 @@ from typing import Final
 from aiohttp import web
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue.parlay_legs import Offer, read_offer
-from quorumbook.cluster.markets.matches.fixture import Team
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer, read_offer
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.sports.fixture import Team
 from tests.support.league import BY_ID, ODDS, SOURCE, League, game
 from tests.support.markets import serving_in_thread
 from tests.support.waiting import wait_until

@@ -10,7 +10,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
-from quorumbook.cluster.deploy.programs import PROGRAMS
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS
 from tests.support.reference.exchange import ReferenceExchange
 
 

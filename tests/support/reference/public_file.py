@@ -7,13 +7,13 @@ from typing import Any, Final
 
 from msgspec import structs
 
-from quorumbook.cluster.deploy.resolvers import check_sources
-from quorumbook.cluster.launch.settings import limits_of
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, parse_exchange
-from quorumbook.cluster.rehearsal.local_file import without_placeholders
-from quorumbook.cluster.web.settings import RateSettings
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.rehearsal.local_file import without_placeholders
+from quorumbook.cluster.operations.deploy.resolvers import check_sources
+from quorumbook.cluster.operations.launch.settings import limits_of
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.web.settings import RateSettings
 from quorumbook.node.domain.limits import Limit
 from tests.support.paths import ROOT
 from tests.support.reference.differences import WAITS, Differences

@@ -5,17 +5,17 @@ from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch import operator_folder
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.installing import replicas_of
-from quorumbook.cluster.launch.invitations import invitations_in
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.proposing import operators_secrets
-from quorumbook.cluster.launch.restored_data import confirmed_point, open_backups
-from quorumbook.cluster.public_file.exchange_file import FILE
+from quorumbook.cluster.operations.launch import operator_folder
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.installing import replicas_of
+from quorumbook.cluster.operations.launch.invitations import invitations_in
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.people import Operator, Person
+from quorumbook.cluster.operations.launch.proposing import operators_secrets
+from quorumbook.cluster.operations.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.operations.public_file.exchange_file import FILE
+from quorumbook.cluster.services.backups.files import StoreError
 from quorumbook.config.sealed_files import read_unsealed
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.reference.public_file import SERVER

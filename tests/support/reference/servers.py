@@ -6,12 +6,12 @@ import subprocess
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.local.fork_server import ForkServer
-from quorumbook.cluster.machines.database_roles import GROUP, OWNER
-from quorumbook.cluster.machines.placement import DATABASE_PORT
-from quorumbook.cluster.rehearsal.local_machine import LocalMachine
-from quorumbook.cluster.rehearsal.processes import Process
+from quorumbook.cluster.demo.rehearsal.local_machine import LocalMachine
+from quorumbook.cluster.demo.rehearsal.processes import Process
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.machines.database_roles import GROUP, OWNER
+from quorumbook.cluster.operations.machines.placement import DATABASE_PORT
+from quorumbook.cluster.runtime.local.fork_server import ForkServer
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.reference.forking import ForkedProcess
 from tests.support.reference.public_file import SERVER

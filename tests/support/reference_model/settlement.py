@@ -26,12 +26,12 @@ from quorumbook.client.record_types.vault_records import (
     VaultRecord,
     WholeBatch,
 )
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.vault_chain import Entry, Header, VaultSettings
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.vault_chain import Entry, Header, VaultSettings
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
 from tests.support.settlement.plain_settler import plain_settler
 

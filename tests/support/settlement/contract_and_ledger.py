@@ -10,11 +10,11 @@ from eth_tester.exceptions import TransactionFailed
 from web3 import EthereumTesterProvider, Web3
 from web3.logs import DISCARD
 
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.typed_data import batch_digest
-from quorumbook.cluster.chain.vault_chain import Entry, Header, RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.signers.signatures import address, sign
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest
+from quorumbook.cluster.runtime.chain.vault_chain import Entry, Header, RefusedError
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.signers.signatures import address, sign
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.contracts import artefacts
 

@@ -19,16 +19,16 @@ from eth_account.signers.local import LocalAccount
 from eth_utils.crypto import keccak
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.chain.deployment import deploy_usdc, deploy_vault
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
-from quorumbook.cluster.settlement.signers.signers import Vault
-from quorumbook.cluster.settlement.state_tree import root_payload
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.chain.deployment import deploy_usdc, deploy_vault
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.services.settlement.signers.signers import Vault
+from quorumbook.cluster.services.settlement.state_tree import root_payload
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload
 from quorumbook.contracts import anvil, artefacts, deploy, toolchain
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.waiting import wait_until

@@ -7,7 +7,7 @@ from quorumbook.client.record_types.confirmation_records import (
     ConfirmationRecord,
     parse_confirmation,
 )
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.gateway.queries.vault_reads import find_of_vault

@@ -8,11 +8,11 @@ from typing import Any, Final, NamedTuple
 from eth_abi.abi import encode
 from msgspec.structs import astuple
 
-from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION, Header
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
-from quorumbook.cluster.settlement.signers.signatures import address, sign
-from quorumbook.cluster.settlement.state_tree import root_payload
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, Header
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.services.settlement.signers.signatures import address, sign
+from quorumbook.cluster.services.settlement.state_tree import root_payload
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.contracts import artefacts, deploy
 from quorumbook.contracts.devchain.accounts import WEI, development_keys

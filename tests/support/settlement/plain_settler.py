@@ -6,13 +6,17 @@ from typing import Any
 
 from quorumbook.client import Client
 from quorumbook.client.errors import KeyFileError
-from quorumbook.cluster.chain.watched_chain import WatchedChain
-from quorumbook.cluster.settlement.settler.backup_wait import BackupFolders, BackupWait
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import Settler, SettlerMachine, SettlerSettings
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.signers.signers import Signer
+from quorumbook.cluster.runtime.chain.watched_chain import WatchedChain
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupFolders, BackupWait
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.settler import (
+    Settler,
+    SettlerMachine,
+    SettlerSettings,
+)
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.signers.signers import Signer
 
 
 def _without_key() -> Client:

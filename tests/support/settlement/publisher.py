@@ -1,11 +1,11 @@
 """A ledger that publishes its batches as chunks."""
 
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, Entry
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.netting import Netting
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, Entry
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.netting import Netting
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 
 class Publisher:

@@ -10,12 +10,12 @@ from typing import Any, Final
 from web3 import HTTPProvider
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.reconciling import compare_venue
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import PollIntervals, Settler
-from quorumbook.cluster.settlement.signers.signers import Signer
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.reconciling import compare_venue
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
+from quorumbook.cluster.services.settlement.signers.signers import Signer
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent

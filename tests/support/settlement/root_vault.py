@@ -5,10 +5,10 @@ from collections.abc import Awaitable
 
 import msgspec
 
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.history import take_entries
-from quorumbook.cluster.settlement.state_tree.root_ledger import RootLedger, SealedBatch
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.ledger.history import take_entries
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import RootLedger, SealedBatch
 from tests.support.settlement.development_chain import Development
 
 

@@ -12,10 +12,10 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.settlement.signers.key_signers import open_signer
-from quorumbook.cluster.settlement.signers.signers import Signer, Vault
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.services.settlement.signers.key_signers import open_signer
+from quorumbook.cluster.services.settlement.signers.signers import Signer, Vault
 
 VAULT: Final = Vault(31_337, b"v" * 20)
 FIRST: Final = Header(1, 5, 0, bytes(32), bytes(32), b"s" * 32, b"l" * 32)
@@ -41,7 +41,7 @@ def command(folder: Path, record: Path | None = None) -> list[str]:
     """Return the command that starts a signer with the key in `folder`."""
     options = ["--socket", folder / "signer.sock", "--key", f"file:{folder / 'key'}"]
     options += ["--record", record or folder / "signed"]
-    program = [sys.executable, "-c", "from quorumbook.cluster.app import main; main()"]
+    program = [sys.executable, "-c", "from quorumbook.cluster.cli.app import main; main()"]
     return [*program, "settlement", "signer", "--json", *map(str, options)]
 
 

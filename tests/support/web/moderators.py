@@ -8,7 +8,7 @@ from typing import Any
 
 from quorumbook.client.history.database import Transaction, open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.moderation_tables import Role, set_role
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Role, set_role
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Wallet
 from tests.support.web.play_exchange import PlayExchange

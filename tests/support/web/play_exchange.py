@@ -6,11 +6,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import GRANTER
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import LOCAL_HOST, holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.service.probe import ask_health
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.programs import GRANTER
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.service.probe import ask_health
 from quorumbook.config import Endpoint
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -2,7 +2,7 @@
 
 import click
 
-from quorumbook.cluster.commands.history import (
+from quorumbook.cluster.cli.commands.history import (
     export,
     publish,
     queries,

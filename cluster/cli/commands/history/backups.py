@@ -5,19 +5,19 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.client.history import location
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.confirmed_log import ConfirmedLog
-from quorumbook.cluster.backups.statements import statement_files
-from quorumbook.cluster.backups.store import Store, open_files
-from quorumbook.cluster.backups.trust import open_for_reading
-from quorumbook.cluster.commands.options.backup_options import KeyChoice, warn
-from quorumbook.cluster.deploy.wanted import read_wanted
-from quorumbook.cluster.launch.installing import replicas_of
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement, decode
-from quorumbook.cluster.launch.safes import AGREEMENT
-from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands.options.backup_options import KeyChoice, warn
+from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.operations.launch.installing import replicas_of
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement, decode
+from quorumbook.cluster.operations.launch.safes import AGREEMENT
+from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
+from quorumbook.cluster.services.backups.statements import statement_files
+from quorumbook.cluster.services.backups.store import Store, open_files
+from quorumbook.cluster.services.backups.trust import open_for_reading
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys
 from quorumbook.node.confirmation.restores import restore_in
 

@@ -13,24 +13,24 @@ from click.core import ParameterSource
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorded_markets import MARKET_OR_ALL
-from quorumbook.cluster.commands.options.addresses import metrics_option
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.subjects import account_number
-from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.history.recorded_markets import MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.subjects import account_number
+from quorumbook.cluster.cli.commands.options.timestamps import TIME
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.history.export import Output, Selection, State
-    from quorumbook.cluster.history.parquet_follower import Position
+    from quorumbook.cluster.services.history.export import Output, Selection, State
+    from quorumbook.cluster.services.history.parquet_follower import Position
 
 _BAR: Final = 30
 _ONLY_WHOLE_PARQUET: Final = (
@@ -101,10 +101,15 @@ def export(  # noqa: PLR0913 - each option is an argument
 
     Example: quorumbook history export fills fills.csv --account alice
     """
-    from quorumbook.cluster.deploy.history import open_history
-    from quorumbook.cluster.history.export import KINDS, CsvOutput, ParquetOutput, Selection
-    from quorumbook.cluster.history.export import export as run
-    from quorumbook.cluster.history.parquet_follower import Position
+    from quorumbook.cluster.operations.deploy.history import open_history
+    from quorumbook.cluster.services.history.export import (
+        KINDS,
+        CsvOutput,
+        ParquetOutput,
+        Selection,
+    )
+    from quorumbook.cluster.services.history.export import export as run
+    from quorumbook.cluster.services.history.parquet_follower import Position
 
     if account is not None and what == "trades":
         raise click.UsageError("trades name no accounts: export fills, or leave --account out")
@@ -152,7 +157,7 @@ def _await_window(data: Path, until_ns: int, seconds: int, asked: "Selection") -
     """
     from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.completeness import MARGIN_NS, await_recorded
+    from quorumbook.cluster.services.history.completeness import MARGIN_NS, await_recorded
 
     with closing(open_database(history_address(data), create=False)) as database:
         if not asked.since_ns and not asked.until_ns:
@@ -193,11 +198,11 @@ def _follow(
 ) -> None:
     from quorumbook.client.history import History
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.exporter import Exporter
-    from quorumbook.cluster.history.parquet_files import require_parquet
-    from quorumbook.cluster.history.parquet_follower import ParquetFollower
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
+    from quorumbook.cluster.services.history.exporter import Exporter
+    from quorumbook.cluster.services.history.parquet_files import require_parquet
+    from quorumbook.cluster.services.history.parquet_follower import ParquetFollower
 
     log_to_output(as_json=as_json)
     with (

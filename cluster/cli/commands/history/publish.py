@@ -10,12 +10,12 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.options.addresses import metrics_option
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import DURATION
-from quorumbook.cluster.commands.options.key_options import tls_key_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import DURATION
+from quorumbook.cluster.cli.commands.options.key_options import tls_key_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
@@ -48,9 +48,9 @@ def publish(
     Example: quorumbook history publish nats://127.0.0.1:4222
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.nats_connection import NatsOptions
-    from quorumbook.cluster.history.running import run_publisher
-    from quorumbook.cluster.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.history.nats_connection import NatsOptions
+    from quorumbook.cluster.services.history.running import run_publisher
 
     log_to_output(as_json=as_json)
     with (

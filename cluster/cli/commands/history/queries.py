@@ -11,21 +11,21 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.paging import full_page
 from quorumbook.client.history.records import Candle, Disposal, EntryType
-from quorumbook.cluster.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import Duration
-from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
-from quorumbook.cluster.commands.options.subjects import account_number
-from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option, wide_option
-from quorumbook.cluster.history import views
-from quorumbook.cluster.output.console import price as price_text
-from quorumbook.cluster.output.console import print_json, print_lines, print_table, shares
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import Duration
+from quorumbook.cluster.cli.commands.options.history_lag import partial_option, require_current
+from quorumbook.cluster.cli.commands.options.subjects import account_number
+from quorumbook.cluster.cli.commands.options.timestamps import TIME
+from quorumbook.cluster.cli.commands.options.values import NUMBER_OR_ALL
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
+from quorumbook.cluster.runtime.output.console import price as price_text
+from quorumbook.cluster.runtime.output.console import print_json, print_lines, print_table, shares
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.history import views
 
 if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page
@@ -40,7 +40,7 @@ _until = click.option("--until", "until_ns", type=TIME, default=FOREVER_NS, help
 
 
 def _ask(data: Path, question: Callable[["History"], _T]) -> _T:
-    from quorumbook.cluster.deploy.history import open_history
+    from quorumbook.cluster.operations.deploy.history import open_history
 
     with failures_explained(ClientError), open_history(data) as history:
         require_current(history, data)

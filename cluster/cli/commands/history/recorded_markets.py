@@ -6,9 +6,9 @@ from typing import Final
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.options.market_names import MarketType, NamedMarket
-from quorumbook.cluster.commands.options.values import NUMBER, NUMBER_OR_ALL
-from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.options.market_names import MarketType, NamedMarket
+from quorumbook.cluster.cli.commands.options.values import NUMBER, NUMBER_OR_ALL
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 
 
 class RecordedMarketType(MarketType):
@@ -16,7 +16,7 @@ class RecordedMarketType(MarketType):
 
     def markets(self, data: Path, ctx: click.Context, *, archived: bool) -> list[NamedMarket]:
         """Return all markets in the database."""
-        from quorumbook.cluster.deploy.history import open_history
+        from quorumbook.cluster.operations.deploy.history import open_history
 
         del ctx, archived
         with failures_explained(ClientError), open_history(data) as history:

@@ -12,9 +12,9 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.options.addresses import Place as Place  # noqa: PLC0414 - a released name
-from quorumbook.cluster.commands.options.addresses import metrics_option as metrics_option  # noqa: PLC0414 - a released name
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands.options.addresses import Place as Place  # noqa: PLC0414 - a released name
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option as metrics_option  # noqa: PLC0414 - a released name
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     backup_failures_explained,
     key_options,
@@ -22,14 +22,14 @@ from quorumbook.cluster.commands.options.backup_options import (
     scratch_option,
     warn,
 )
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.key_options import role_key_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.local.signals import end_on_sigterm
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.key_options import role_key_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.runtime.local.signals import end_on_sigterm
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
 
 _LOOK_SECONDS: Final = 1.0
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
@@ -80,9 +80,9 @@ def record(
 
     Example: quorumbook history record --node 10.0.0.1:7410 --role-key recorder.key
     """
-    from quorumbook.cluster.history.running import run
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.history.running import run
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
@@ -98,7 +98,7 @@ def status(*, data: Path, as_json: bool) -> None:
 
     Example: quorumbook history status --json
     """
-    from quorumbook.cluster.deploy.history import history_process, open_history
+    from quorumbook.cluster.operations.deploy.history import history_process, open_history
 
     with failures_explained(ClientError), open_history(data) as history:
         index, name, source = history.recorded_index(), history.name, history.source()
@@ -179,13 +179,13 @@ def rebuild(
     Example: quorumbook history rebuild
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.commands.history.backups import (
+    from quorumbook.cluster.cli.commands.history.backups import (
         confirmed_log,
         open_backups,
         recorders_database,
     )
-    from quorumbook.cluster.history.rebuild import rebuild as run
-    from quorumbook.cluster.restored_history import fill_gap
+    from quorumbook.cluster.operations.restored_history import fill_gap
+    from quorumbook.cluster.services.history.rebuild import rebuild as run
     from quorumbook.node.audit.saved_log import LOG_ERRORS
 
     index, logs = 0, _saved_logs(folders)
@@ -250,9 +250,9 @@ def rewind(
     Example: quorumbook history rewind
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.rewind import last_shared_index
-    from quorumbook.cluster.history.rewind import rewind as run
-    from quorumbook.cluster.service.source import find_source
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.history.rewind import last_shared_index
+    from quorumbook.cluster.services.history.rewind import rewind as run
 
     def find_index() -> int:
         if log_index is not None:

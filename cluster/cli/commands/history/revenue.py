@@ -9,18 +9,18 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.history.revenue import Figures
-from quorumbook.cluster.catalogue.reward_earnings import Cost, costs_by_day
-from quorumbook.cluster.catalogue.reward_terms import day_of, day_text
-from quorumbook.cluster.commands.history.queries import FOREVER_NS
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
-from quorumbook.cluster.commands.options.subjects import account_record, typed_address
-from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.output.console import print_lines, shares, usdc
+from quorumbook.cluster.cli.commands.history.queries import FOREVER_NS
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.history_lag import partial_option, require_current
+from quorumbook.cluster.cli.commands.options.subjects import account_record, typed_address
+from quorumbook.cluster.cli.commands.options.timestamps import TIME
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Cost, costs_by_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_of, day_text
+from quorumbook.cluster.runtime.output.console import print_lines, shares, usdc
 
 _COLUMNS = ("fees", "rebates", "net", "maker", "shares", "users")
 _REWARD_COLUMNS = ("day", "net", "liquidity rewards", "referrals", "net after rewards")
@@ -56,8 +56,8 @@ def revenue(since_ns: int, until_ns: int, markets: int, maker: str | None, *, da
 
     Example: quorumbook history revenue --since 2027-01-01T00:00:00Z
     """
-    from quorumbook.cluster.deploy.history import open_history
-    from quorumbook.cluster.machines.markets import known_maker
+    from quorumbook.cluster.operations.deploy.history import open_history
+    from quorumbook.cluster.operations.machines.markets import known_maker
 
     if until_ns <= since_ns:
         raise click.UsageError("--until must be after --since")

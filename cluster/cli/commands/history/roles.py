@@ -6,17 +6,17 @@ from urllib.parse import unquote
 import click
 
 from quorumbook.client.history.location import VARIABLE, history_address
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.local.secret_files import create, make_folder
-from quorumbook.cluster.machines.database_roles import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.operations.machines.database_roles import (
     address_of,
     new_passwords,
     roles_script,
     split_address,
 )
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 @click.command("roles", short_help="write a PostgreSQL role and an address for each program")

@@ -8,15 +8,15 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.durations import DURATION
-from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.output.console import print_json, print_lines
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_durations import duration_text
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.durations import DURATION
+from quorumbook.cluster.cli.commands.options.timestamps import TIME
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.written_durations import duration_text
 
 _WAITING = "waiting for a long query or a dump to end; recording goes on"
 _before = click.option(
@@ -44,7 +44,7 @@ def remove(*, before_ns: int, with_orders: bool, detach: bool, data: Path, as_js
     Example: quorumbook history remove --before 2026-01-01T00:00:00Z
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.retention import remove_before
+    from quorumbook.cluster.services.history.retention import remove_before
 
     with (
         failures_explained(ClientError),
@@ -78,7 +78,7 @@ def move(*, servers: tuple[str, ...], before_ns: int, data: Path, as_json: bool)
     Example: quorumbook history move --before 2026-01-01T00:00:00Z archive_1 archive_2
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.other_servers import move_before
+    from quorumbook.cluster.services.history.other_servers import move_before
 
     months = []
     with (
@@ -112,7 +112,7 @@ def expire_orders(*, keep_ns: int | None, never: bool, data: Path, as_json: bool
     Example: quorumbook history expire-orders --after 7d
     """
     from quorumbook.client.history.database import open_database
-    from quorumbook.cluster.history.expiry import read_expiry, set_expiry
+    from quorumbook.cluster.services.history.expiry import read_expiry, set_expiry
 
     if keep_ns and never:
         raise click.UsageError("give --after or --never, not both")

@@ -7,16 +7,16 @@ import click
 
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.vault_events import BatchCut
-from quorumbook.cluster.commands.history.recorded_markets import MARKET_OR_ALL
-from quorumbook.cluster.commands.options.history_lag import partial_option, require_current
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import Access, place_options
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import bound_vault, settlers_providers
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.cli.commands.history.recorded_markets import MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.history_lag import partial_option, require_current
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, place_options
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault, settlers_providers
 
 if TYPE_CHECKING:
     from quorumbook.client.history import History
@@ -47,7 +47,7 @@ def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Acc
 
     Example: quorumbook history trace --order 17
     """
-    from quorumbook.cluster.deploy.history import open_history
+    from quorumbook.cluster.operations.deploy.history import open_history
 
     if (order_id is None) == (fill_id is None):
         raise click.UsageError("give either --order or --fill")
@@ -88,8 +88,8 @@ def _find(
 def _trading_stages(
     orders: list["PastOrder"], batches: dict["FillRecord", BatchCut | None]
 ) -> Iterator[_Stage]:
-    from quorumbook.cluster.output.csv_text import decimal
-    from quorumbook.cluster.output.history_codes import code_name
+    from quorumbook.cluster.runtime.output.csv_text import decimal
+    from quorumbook.cluster.runtime.output.history_codes import code_name
     from quorumbook.node.domain.terms import CloseReason
 
     for order in orders:
@@ -112,9 +112,12 @@ def _batch_stages(history: "History", batches: list[BatchCut]) -> Iterator[_Stag
 
 def _transactions(access: Access, batches: list[BatchCut]) -> list[dict[str, object]]:
     """Ask the chain. If that fails, warn: the stages are useful without the hashes."""
-    from quorumbook.cluster.chain.lookups.batch_transactions import explorer_url, find_transactions
-    from quorumbook.cluster.chain.steps import run
-    from quorumbook.cluster.chain.vault_reader import open_vault
+    from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
+        explorer_url,
+        find_transactions,
+    )
+    from quorumbook.cluster.runtime.chain.steps import run
+    from quorumbook.cluster.runtime.chain.vault_reader import open_vault
     from quorumbook.contracts.deploy import FAILURES
 
     try:

@@ -5,7 +5,7 @@ from typing import Any, Final
 
 import click
 
-from quorumbook.cluster.parsing.written_numbers import written_number
+from quorumbook.cluster.runtime.parsing.written_numbers import written_number
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _PERCENT: Final = 100

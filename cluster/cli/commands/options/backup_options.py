@@ -10,16 +10,16 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.timestamps import Timestamp
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.parsing.written_durations import written_duration
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.timestamps import Timestamp
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.parsing.written_durations import written_duration
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.backup_key import BackupKey
-    from quorumbook.cluster.backups.store import Store
+    from quorumbook.cluster.services.backups.backup_key import BackupKey
+    from quorumbook.cluster.services.backups.store import Store
 
 _Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 
@@ -45,7 +45,7 @@ def database_options(command: _Decorated) -> _Decorated:
 def database_address(data: Path, web_config: Path | None) -> str:
     """Return the address of the exchange's database, which may not exist. Raises ConfigError."""
     from quorumbook.client.history.location import history_address
-    from quorumbook.cluster.web.settings import load_settings
+    from quorumbook.cluster.services.web.settings import load_settings
 
     return history_address(data) if web_config is None else load_settings(web_config).database
 
@@ -72,7 +72,7 @@ class KeyChoice(NamedTuple):
 
     def key(self) -> "BackupKey | None":
         """Return the first key that is there. Raises DeploymentError, OSError."""
-        from quorumbook.cluster.backups.backup_key import (
+        from quorumbook.cluster.services.backups.backup_key import (
             VARIABLE,
             BackupKey,
             key_in,
@@ -93,8 +93,8 @@ class KeyChoice(NamedTuple):
 
     def open(self, address: str, *, restores: bool = False) -> tuple["Store", bool]:
         """Return the backups in a folder or in S3, and whether the reader's key verifies them."""
-        from quorumbook.cluster.backups.store import open_files
-        from quorumbook.cluster.backups.trust import open_for_reading
+        from quorumbook.cluster.services.backups.store import open_files
+        from quorumbook.cluster.services.backups.trust import open_for_reading
 
         files = open_files(address)
         return open_for_reading(
@@ -118,14 +118,14 @@ def key_options(command: _Decorated) -> _Decorated:
 
 def open_store(address: str, key: "BackupKey | None" = None) -> "Store":
     """Return the store in a folder or at s3://BUCKET/PREFIX, to write there."""
-    from quorumbook.cluster.backups import store
+    from quorumbook.cluster.services.backups import store
 
     return store.open_store(address, key)
 
 
 def key_to_sign(data: Path) -> "BackupKey | None":
     """Return the key of a cluster's folder, and warn if it has none. Raises DeploymentError."""
-    from quorumbook.cluster.backups.backup_key import FILE, key_in
+    from quorumbook.cluster.services.backups.backup_key import FILE, key_in
 
     key = key_in(data)
     if key is None:
@@ -151,7 +151,7 @@ def backup_failures_explained() -> Iterator[None]:
 @contextmanager
 def scratch_folder(below: Path | None) -> Iterator[Path]:
     """Yield an empty folder, which is deleted afterwards, also after SIGTERM."""
-    from quorumbook.cluster.local.signals import end_on_sigterm
+    from quorumbook.cluster.runtime.local.signals import end_on_sigterm
 
     end_on_sigterm()
     with TemporaryDirectory(prefix="quorumbook-backup-", dir=below) as name:

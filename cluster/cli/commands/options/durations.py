@@ -4,7 +4,7 @@ from typing import Any, Final
 
 import click
 
-from quorumbook.cluster.parsing.written_durations import duration_text, written_duration
+from quorumbook.cluster.runtime.parsing.written_durations import duration_text, written_duration
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _DAY: Final = 86_400

@@ -9,13 +9,13 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.options.titles import Titles, read_titles
-from quorumbook.cluster.commands.reporting.currency import money
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import price, print_lines, shares
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.options.titles import Titles, read_titles
+from quorumbook.cluster.cli.commands.reporting.currency import money
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import price, print_lines, shares
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.node.domain.units import PRICE_SCALE
 
 yes_option = click.option(

@@ -5,16 +5,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.machine import Machine
-    from quorumbook.cluster.launch.system.units import UnitState
-    from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+    from quorumbook.cluster.operations.launch.machine import Machine
+    from quorumbook.cluster.operations.launch.system.units import UnitState
+    from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 
 _HOST: Final = Path("/etc/quorumbook/host")
 _DATA: Final = Path("/var/lib/quorumbook")
@@ -32,7 +32,7 @@ def units_here(data: Path) -> "list[UnitState]":
     """Return all units of a joined server; none elsewhere, or for another user than root."""
     if os.geteuid() or not is_joined_server(data):
         return []
-    from quorumbook.cluster.launch.system.units import unit_states
+    from quorumbook.cluster.operations.launch.system.units import unit_states
 
     try:
         return unit_states(*_this_server())
@@ -48,8 +48,8 @@ def findings_here(data: Path) -> Iterator[Finding]:
     if os.geteuid():
         yield Finding("units", "warning", "only root can check them", "run this as root")
         return
-    from quorumbook.cluster.launch.system.findings import server_findings
-    from quorumbook.cluster.launch.upkeep.reporter import read_status
+    from quorumbook.cluster.operations.launch.system.findings import server_findings
+    from quorumbook.cluster.operations.launch.upkeep.reporter import read_status
 
     try:
         machine, file, upkeep = _this_server()
@@ -60,9 +60,9 @@ def findings_here(data: Path) -> Iterator[Finding]:
 
 
 def _this_server() -> "tuple[Machine, ExchangeFile, list[str]]":
-    from quorumbook.cluster.launch.machine import Machine
-    from quorumbook.cluster.launch.upkeep.configuring import upkeep_units
-    from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
+    from quorumbook.cluster.operations.launch.machine import Machine
+    from quorumbook.cluster.operations.launch.upkeep.configuring import upkeep_units
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     machine = Machine()
     file = read_exchange(machine.settings / FILE)

@@ -5,7 +5,7 @@ from typing import Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.kinds import Kind
 
 _Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 _MEANINGS: Final = {

@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.options.backup_options import backup_failures_explained
-from quorumbook.cluster.commands.options.questions import ask_hidden, ask_text
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.waiting import Waits
-from quorumbook.cluster.local.passphrases import ask_passphrase
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError, wants_json
+from quorumbook.cluster.cli.commands.options.backup_options import backup_failures_explained
+from quorumbook.cluster.cli.commands.options.questions import ask_hidden, ask_text
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result
+from quorumbook.cluster.operations.launch.people import Operator, Person
+from quorumbook.cluster.operations.launch.waiting import Waits
+from quorumbook.cluster.runtime.local.passphrases import ask_passphrase
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, wants_json
 from quorumbook.config.text_files import TextFileError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.launch.messages import Agreement
+    from quorumbook.cluster.operations.launch.messages import Agreement
 
 _PAUSE_SECONDS: Final = 2.0
 safe_option: Final = click.option(
@@ -49,7 +49,7 @@ def ask_invitation() -> str:
 
 def person_here(safe: Path | None) -> Person:
     """Return the person at this terminal. New files for the safe go into the home folder."""
-    from quorumbook.cluster.releases.installed import require_release
+    from quorumbook.cluster.operations.releases.installed import require_release
 
     is_new = safe is None or safe.is_dir()
     return Person(
@@ -74,7 +74,7 @@ def _ask_for(name: str, meaning: str) -> None:
 @contextmanager
 def mistakes_listed() -> Iterator[None]:
     """Explain failures, and give each mistake of a public file a line of its own."""
-    from quorumbook.cluster.public_file.exchange_file import MistakesError
+    from quorumbook.cluster.operations.public_file.exchange_file import MistakesError
 
     with failures_explained(TextFileError):
         try:
@@ -116,7 +116,7 @@ def follow(procedure: "Waits[Agreement]") -> "Agreement":
 
 def operators_result(agreement: "Agreement", left: Mapping[str, str] | None = None) -> Result:
     """Return what an operator must know at the end. Only the leader knows what is `left`."""
-    from quorumbook.cluster.launch.changes.plan_text import tasks_of
+    from quorumbook.cluster.operations.launch.changes.plan_text import tasks_of
 
     proposal, change = agreement.proposal, agreement.proposal.change
     has_more = left is None and change is not None and bool(change.may_rotate or tasks_of(proposal))

@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from quorumbook.cluster.local.deployment import Deployment, open_deployment
-from quorumbook.cluster.local.placement import machines_of
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.placement import machines_of
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 def folder_here(data: Path, number: int) -> Path:

@@ -8,13 +8,13 @@ from typing import Any, Final, NamedTuple
 
 import click
 
-from quorumbook.cluster.commands.options.titles import read_titles, titles_of_all
-from quorumbook.cluster.commands.options.values import NUMBER, NUMBER_OR_ALL, owner_of
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.cli.commands.options.titles import read_titles, titles_of_all
+from quorumbook.cluster.cli.commands.options.values import NUMBER, NUMBER_OR_ALL, owner_of
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.visible_text import visible
+from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import MarketState
 
 _CANDIDATES_MAX: Final = 10

@@ -5,10 +5,10 @@ from typing import Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.timestamps import TIME
-from quorumbook.cluster.commands.options.values import NUMBER_OR_ALL, PRICE, SHARES, USDC
-from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.timestamps import TIME
+from quorumbook.cluster.cli.commands.options.values import NUMBER_OR_ALL, PRICE, SHARES, USDC
+from quorumbook.cluster.runtime.output.console import shares
 from quorumbook.node.domain.terms import Intent, OrderFlag, SelfTrade, TimeInForce
 
 _Command = TypeVar("_Command", bound=Callable[..., None])

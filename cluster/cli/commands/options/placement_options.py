@@ -9,14 +9,13 @@ from typing import Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.backups.s3_settings import S3Settings
-from quorumbook.cluster.commands.options.deposits_option import deposits_option
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
-from quorumbook.cluster.deploy.settlement import NONE, SettlementOptions
-from quorumbook.cluster.machines.markets import place_markets
-from quorumbook.cluster.machines.placement import (
+from quorumbook.cluster.cli.commands.options.deposits_option import deposits_option
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS, ProgramKind
+from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
+from quorumbook.cluster.operations.machines.markets import place_markets
+from quorumbook.cluster.operations.machines.placement import (
     MarketsPlacement,
     Placement,
     Vault,
@@ -24,10 +23,11 @@ from quorumbook.cluster.machines.placement import (
     checked_url,
     is_address,
 )
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.play_money import DEFAULT_CURRENCY
+from quorumbook.cluster.services.backups.s3_settings import S3Settings
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.config import fast_deposits
 from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.config.settler import is_http_address

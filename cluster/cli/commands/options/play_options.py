@@ -4,9 +4,9 @@ from typing import Final
 
 import click
 
-from quorumbook.cluster.machines.placement import checked_url
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.play_money import DEFAULT_CURRENCY, read_currency
+from quorumbook.cluster.operations.machines.placement import checked_url
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.play_money import DEFAULT_CURRENCY, read_currency
 
 
 def _currency(_: click.Context, __: click.Parameter, written: str | None) -> str | None:

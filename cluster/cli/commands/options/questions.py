@@ -5,7 +5,7 @@ from typing import Final
 
 import click
 
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.config.terminal import whole_paste
 
 _LONG_PASTE_SECONDS: Final = 1.0

@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys, read_replica_keys
 from quorumbook.node.confirmation.restores import read_restore
 

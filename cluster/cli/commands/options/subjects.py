@@ -8,14 +8,14 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.values import NUMBER_MAX, is_number, owner_of
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.local.deployment import open_deployment, read_public_key
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.holdings import accounts_of_owner
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.values import NUMBER_MAX, is_number, owner_of
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.local.deployment import open_deployment, read_public_key
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.holdings import accounts_of_owner
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.terms import Scope
 

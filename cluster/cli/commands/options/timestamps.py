@@ -6,7 +6,7 @@ from typing import Any, Final
 
 import click
 
-from quorumbook.cluster.output.times import EPOCH
+from quorumbook.cluster.runtime.output.times import EPOCH
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _MICROSECOND: Final = timedelta(microseconds=1)
@@ -54,7 +54,7 @@ def _moment(text: str) -> datetime:
     try:
         return datetime.fromisoformat(iso)
     except ValueError:
-        from quorumbook.cluster.parsing.written_times import written_time
+        from quorumbook.cluster.runtime.parsing.written_times import written_time
 
         return written_time(text)
 
@@ -76,7 +76,7 @@ class Window(click.ParamType[int]):
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:  # noqa: ANN401
         """Return `value` in seconds."""
-        from quorumbook.cluster.markets.cells import read_challenge
+        from quorumbook.cluster.services.markets.cells import read_challenge
 
         try:
             return read_challenge(str(value)) // NANOSECONDS_PER_SECOND

@@ -8,17 +8,17 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 from quorumbook.client import Client, ClientError
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.waiting_rules import waiting_rules, with_waiting_rules
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.parsing.titles import log_name
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.runtime.catalogue.waiting_rules import waiting_rules, with_waiting_rules
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.parsing.titles import log_name
 from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.catalogue.tables import Entry, Key, Subjects
-    from quorumbook.cluster.markets.texts import CatalogueAccess
+    from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Subjects
+    from quorumbook.cluster.services.markets.texts import CatalogueAccess
 
 _SINGLY_MAX: Final = 100
 """More events than this are read as one list."""
@@ -39,8 +39,8 @@ class Titles(NamedTuple):
 
 def catalogue_of(data: Path, *, writes: bool = True) -> "closing[CatalogueAccess]":
     """Return the catalogue of the cluster in `data`. Most commands start faster without it."""
-    from quorumbook.cluster.markets.texts import CatalogueAccess
-    from quorumbook.cluster.web.installation import catalogue_address
+    from quorumbook.cluster.services.markets.texts import CatalogueAccess
+    from quorumbook.cluster.services.web.installation import catalogue_address
 
     return closing(CatalogueAccess(catalogue_address(data, writes=writes)))
 
@@ -49,7 +49,7 @@ def read_texts(
     data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
 ) -> "dict[Key, Entry]":
     """Return the catalogue's entries of events and their markets; none while the database fails."""
-    from quorumbook.cluster.catalogue.tables import Subjects
+    from quorumbook.cluster.runtime.catalogue.tables import Subjects
 
     cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
     subjects = Subjects(
@@ -120,7 +120,7 @@ async def keep_texts(
     """
     if not texts:
         return
-    from quorumbook.cluster.catalogue.tables import Kind, write_entry
+    from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry
 
     subjects = await _subjects_of(client, event=event, market=market, name=name)
     kind = Kind.MARKET if market else Kind.EVENT
@@ -130,7 +130,7 @@ async def keep_texts(
 
 async def keep_rules(data: Path, client: Client, market: int, text: str) -> None:
     """Publish a market's rules if the log has their hash. Otherwise keep them for their vote."""
-    from quorumbook.cluster.catalogue.tables import Kind, own_entry, write_entry
+    from quorumbook.cluster.runtime.catalogue.tables import Kind, own_entry, write_entry
 
     terms = await client.queries.market_terms(market)
     if terms is not None and terms.rules_hash == rules_hash(text):
@@ -165,7 +165,7 @@ async def publish_voted_rules(data: Path, client: Client, market: int, digest: b
 async def _subjects_of(
     client: Client, *, event: int = 0, market: int = 0, name: str = ""
 ) -> "Subjects":
-    from quorumbook.cluster.catalogue.tables import Subjects
+    from quorumbook.cluster.runtime.catalogue.tables import Subjects
 
     found = await client.queries.market(market) if market else None
     if found and name:

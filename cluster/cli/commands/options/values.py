@@ -6,11 +6,11 @@ from typing import Any, Final, NamedTuple
 
 import click
 
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.member_names import account_named
-from quorumbook.cluster.parsing.titles import check_title
-from quorumbook.cluster.venue.clients import OPERATOR
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.member_names import account_named
+from quorumbook.cluster.runtime.parsing.titles import check_title
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.node.domain.units import (
     BPS_SCALE,
     LOTS_PER_SHARE,

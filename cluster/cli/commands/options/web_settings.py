@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 import click
 
-from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 
 _T = TypeVar("_T")
 
@@ -17,7 +17,7 @@ def web_settings_option(command: Callable[..., _T]) -> Callable[..., _T]:
 
     @wraps(command)
     def run(*arguments: object, web_settings: Path | None, **options: Any) -> _T:  # noqa: ANN401
-        from quorumbook.cluster.web.installation import chosen_settings
+        from quorumbook.cluster.services.web.installation import chosen_settings
 
         with failures_explained(), chosen_settings(options["data"], web_settings):
             return command(*arguments, **options)

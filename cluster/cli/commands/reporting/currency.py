@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from quorumbook.cluster.output.console import currency_in, usdc
+from quorumbook.cluster.runtime.output.console import currency_in, usdc
 
 
 def currency() -> str:

@@ -5,8 +5,8 @@ from contextlib import contextmanager
 
 import click
 
-from quorumbook.cluster.output import failure
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output import failure
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 
 

@@ -5,7 +5,7 @@ from typing import Any, TypeVar
 
 import click
 
-from quorumbook.cluster.output.console import WIDE
+from quorumbook.cluster.runtime.output.console import WIDE
 
 _Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 

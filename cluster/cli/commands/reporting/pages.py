@@ -7,7 +7,7 @@ from typing import Final, TypeVar
 
 import click
 
-from quorumbook.cluster.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import print_lines
 
 _Item = TypeVar("_Item")
 _USUAL_LIMIT: Final = 100

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 import click
 
-from quorumbook.cluster.commands.reporting.currency import currency
-from quorumbook.cluster.output.console import FAILED, print_json, print_lines, print_table
+from quorumbook.cluster.cli.commands.reporting.currency import currency
+from quorumbook.cluster.runtime.output.console import FAILED, print_json, print_lines, print_table
 
 
 class Table(NamedTuple):

@@ -2,7 +2,7 @@
 
 import click
 
-from quorumbook.cluster.commands.rewards import payer, statements, terms
+from quorumbook.cluster.cli.commands.rewards import payer, statements, terms
 
 
 @click.group("rewards", short_help="pay for resting orders and for referrals")

@@ -10,22 +10,22 @@ import click
 from quorumbook.client import Client, ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.history.recorder import metrics_option, node_options
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.rewards.tables import open_tables
-from quorumbook.cluster.commands.settlement.vault_options import Access, address, place_options
-from quorumbook.cluster.deploy.payer import key_file, maker_file, wallet_file
-from quorumbook.cluster.rewards import dues
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.rewards.tables import open_tables
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, address, place_options
+from quorumbook.cluster.operations.deploy.payer import key_file, maker_file, wallet_file
+from quorumbook.cluster.services.rewards import dues
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.catalogue.store import Store
-    from quorumbook.cluster.rewards.running import Payer
-    from quorumbook.cluster.rewards.status import PayerStatus
+    from quorumbook.cluster.runtime.catalogue.store import Store
+    from quorumbook.cluster.services.rewards.running import Payer
+    from quorumbook.cluster.services.rewards.status import PayerStatus
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 
@@ -81,14 +81,14 @@ def run(
 
     Example: quorumbook rewards run --metrics 127.0.0.1:7409
     """
-    from quorumbook.cluster.chain.reward_wallet import RewardWallet
-    from quorumbook.cluster.rewards.play_payer import PlayPayer
-    from quorumbook.cluster.rewards.running import run_payer
-    from quorumbook.cluster.rewards.vault_payer import VaultPayer
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.source import find_source
-    from quorumbook.cluster.settlement.signers.key_signers import read_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.reward_wallet import RewardWallet
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.source import find_source
+    from quorumbook.cluster.services.rewards.play_payer import PlayPayer
+    from quorumbook.cluster.services.rewards.running import run_payer
+    from quorumbook.cluster.services.rewards.vault_payer import VaultPayer
+    from quorumbook.cluster.services.settlement.signers.key_signers import read_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     data = access.data
     if role_key and (wallet or access.vault):

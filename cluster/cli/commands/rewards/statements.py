@@ -11,16 +11,16 @@ import msgspec
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue import reward_earnings, reward_terms
-from quorumbook.cluster.catalogue.reward_terms import day_text
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.rewards.tables import OFF, open_tables
-from quorumbook.cluster.output.console import print_lines, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.rewards.day import Statement, calculate_again
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.rewards.tables import OFF, open_tables
+from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_text
+from quorumbook.cluster.runtime.output.console import print_lines, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.rewards.day import Statement, calculate_again
 
 _SHOWN_DIFFERENCES: Final = 20
 

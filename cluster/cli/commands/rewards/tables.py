@@ -8,18 +8,18 @@ from typing import Final
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
-from quorumbook.cluster.catalogue import reward_tables, reward_terms
-from quorumbook.cluster.commands.options.subjects import typed_address
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.deploy.payer import maker_file
-from quorumbook.cluster.deploy.programs import MAKER
-from quorumbook.cluster.machines import roles
-from quorumbook.cluster.machines.kept_keys import wallet_name
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.rewards.calculator import maker_in
-from quorumbook.cluster.venue.clients import read
-from quorumbook.cluster.venue.play_money import play_currency
-from quorumbook.cluster.web.installation import catalogue_address
+from quorumbook.cluster.cli.commands.options.subjects import typed_address
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.operations.deploy.payer import maker_file
+from quorumbook.cluster.operations.deploy.programs import MAKER
+from quorumbook.cluster.operations.machines import roles
+from quorumbook.cluster.operations.machines.kept_keys import wallet_name
+from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.play_money import play_currency
+from quorumbook.cluster.services.rewards.calculator import maker_in
+from quorumbook.cluster.services.web.installation import catalogue_address
 
 OFF: Final = "rewards are off: `rewards pool` and `rewards referrals --on` turn them on"
 

@@ -9,22 +9,22 @@ import msgspec
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.catalogue import reward_earnings, reward_terms
-from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms, day_text
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET
-from quorumbook.cluster.commands.options.subjects import account_record, typed_address
-from quorumbook.cluster.commands.options.values import PRICE, SHARES, USDC
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.rewards.tables import OFF, open_tables, own_maker, turned_on
-from quorumbook.cluster.deploy.programs import PAYER
-from quorumbook.cluster.deploy.wanted import read_wanted
-from quorumbook.cluster.local.deployment import holds_cluster, open_deployment
-from quorumbook.cluster.output.console import price, shares, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.subjects import account_record, typed_address
+from quorumbook.cluster.cli.commands.options.values import PRICE, SHARES, USDC
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.rewards.tables import OFF, open_tables, own_maker, turned_on
+from quorumbook.cluster.operations.deploy.programs import PAYER
+from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms, day_text
+from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.node.domain.units import BPS_SCALE, MICRO_USDC_PER_USDC, PRICE_SCALE
 
 _DAYS: Final = click.IntRange(1, 3_660)

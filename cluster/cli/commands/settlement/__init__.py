@@ -2,8 +2,8 @@
 
 import click
 
-from quorumbook.cluster.commands.command_groups import SectionedGroup
-from quorumbook.cluster.commands.settlement import (
+from quorumbook.cluster.cli.commands.command_groups import SectionedGroup
+from quorumbook.cluster.cli.commands.settlement import (
     audit,
     claimer,
     deploy,

@@ -6,13 +6,13 @@ from typing import Any
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.market_names import MARKET_OR_ALL
-from quorumbook.cluster.commands.options.subjects import public_key
-from quorumbook.cluster.commands.options.values import NUMBER, USDC
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.market_names import MARKET_OR_ALL
+from quorumbook.cluster.cli.commands.options.subjects import public_key
+from quorumbook.cluster.cli.commands.options.values import NUMBER, USDC
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.node.domain.commands import EVENT_ENTRY, MAX_SLOT
 from quorumbook.node.domain.units import MAX_SUPPLY, NANOSECONDS_PER_SECOND
 
@@ -73,8 +73,8 @@ def approve(broker: str | None, wallet: Path, *, data: Path, **chosen: Any) -> R
     """
     from quorumbook.client import ClientError
     from quorumbook.client.approvals import ApprovalTerms
-    from quorumbook.cluster.deploy.web import broker_public_key
-    from quorumbook.cluster.settlement.procedures import wallet_registration
+    from quorumbook.cluster.operations.deploy.web import broker_public_key
+    from quorumbook.cluster.services.settlement.procedures import wallet_registration
 
     with failures_explained(ClientError):
         terms = ApprovalTerms(

@@ -5,16 +5,20 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.options.addresses import metrics_option
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result
-from quorumbook.cluster.commands.settlement.vault_options import Access, block_option, place_options
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
+    Access,
+    block_option,
+    place_options,
+)
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.progress import Progress
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.web3_chain import Web3Chain
-    from quorumbook.cluster.settlement.published.audit import Audit, SavedAudit
+    from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.services.settlement.published.audit import Audit, SavedAudit
 
 _EVERY_S: Final = 20.0
 _DEVELOPMENT_EVERY_S: Final = 5.0
@@ -50,9 +54,9 @@ def audit(
 
     Example: quorumbook settlement audit --vault 0x... --follow --metrics 127.0.0.1:9102
     """
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.settlement.published import following
-    from quorumbook.cluster.settlement.published.audit import Audit
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.settlement.published import following
+    from quorumbook.cluster.services.settlement.published.audit import Audit
     from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 
     if metrics and not follow:
@@ -89,8 +93,8 @@ def audit(
 
 def _saved_in(file: Path) -> "SavedAudit | None":
     """Return what a state file has. Any other file is refused, because it would be replaced."""
-    from quorumbook.cluster.settlement.published.audit import SavedAudit
-    from quorumbook.cluster.settlement.settler.checked_files import read_checked
+    from quorumbook.cluster.services.settlement.published.audit import SavedAudit
+    from quorumbook.cluster.services.settlement.settler.checked_files import read_checked
 
     if not file.parent.is_dir():
         raise click.UsageError(f"--state-file: there is no folder {file.parent}")

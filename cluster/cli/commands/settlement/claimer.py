@@ -9,14 +9,14 @@ import click
 from click.core import ParameterSource
 
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.commands.options.addresses import metrics_option
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.key_options import wallet_option
-from quorumbook.cluster.commands.options.values import USDC
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.settlement.vault_options import Access, address, place_options
-from quorumbook.cluster.deploy.claimer import DAILY_GAS, LEAST, RELAY_LEAST, key_file
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.key_options import wallet_option
+from quorumbook.cluster.cli.commands.options.values import USDC
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, address, place_options
+from quorumbook.cluster.operations.deploy.claimer import DAILY_GAS, LEAST, RELAY_LEAST, key_file
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 _WEI: Final = 10**18
@@ -102,17 +102,17 @@ def claimer(
 
     Example: quorumbook settlement claimer --wallet gas.key --least 5 --daily-gas 0.002
     """
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.service.running import until_stopped
-    from quorumbook.cluster.settlement.claimer.budget import Budget, open_budget
-    from quorumbook.cluster.settlement.claimer.claimer import Claimer
-    from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
-    from quorumbook.cluster.settlement.claimer.relay_limits import Limits, RelayCounts
-    from quorumbook.cluster.settlement.claimer.relay_requests import relay_pages
-    from quorumbook.cluster.settlement.claimer.relayer import Relayer
-    from quorumbook.cluster.settlement.claimer.running import keep_claiming
-    from quorumbook.cluster.settlement.signers.key_signers import read_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.runtime.service.running import until_stopped
+    from quorumbook.cluster.services.settlement.claimer.budget import Budget, open_budget
+    from quorumbook.cluster.services.settlement.claimer.claimer import Claimer
+    from quorumbook.cluster.services.settlement.claimer.metrics import ClaimerMetrics
+    from quorumbook.cluster.services.settlement.claimer.relay_limits import Limits, RelayCounts
+    from quorumbook.cluster.services.settlement.claimer.relay_requests import relay_pages
+    from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
+    from quorumbook.cluster.services.settlement.claimer.running import keep_claiming
+    from quorumbook.cluster.services.settlement.signers.key_signers import read_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     _check_relay_options(relay=relay, has_port=metrics is not None)
     log_to_output(as_json=as_json)

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING, Any, Final
 
 import click
 
-from quorumbook.cluster.commands.options.durations import Seconds
-from quorumbook.cluster.commands.options.key_options import wallet_option
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import signer_option
-from quorumbook.cluster.local.deployment import LOCAL_HOST
-from quorumbook.cluster.output.console import print_json, print_lines
+from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.key_options import wallet_option
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST
+from quorumbook.cluster.runtime.output.console import print_json, print_lines
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 
 if TYPE_CHECKING:
@@ -124,7 +124,7 @@ def key(file: Path) -> Result:
 
     Example: quorumbook settlement key /etc/quorumbook/signer.key
     """
-    from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, make_key
 
     with failures_explained(FileExistsError, FileNotFoundError):
         signer = KeySigner(make_key(file))
@@ -158,10 +158,13 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
     import asyncio
     from contextlib import closing
 
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
-    from quorumbook.cluster.settlement.signers.signer_server import SignedBatches, SignerServer
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.signers.signer_server import (
+        SignedBatches,
+        SignerServer,
+    )
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     log_to_output(as_json=as_json)
     with failures_explained(SignerError):
@@ -264,13 +267,13 @@ def deploy(  # noqa: PLR0913 - each option is an argument
 
     Example: quorumbook settlement deploy --signer 0x... --guardian 0x... --fee-owner 0x...
     """
-    from quorumbook.cluster.chain.deployment import (
+    from quorumbook.cluster.runtime.chain.deployment import (
         deploy_and_compare,
         usdc_of,
         write_explorer_input,
     )
-    from quorumbook.cluster.settlement.signers.key_signers import read_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.signers.key_signers import read_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.contracts import deploy as deployment
 
     with (
@@ -318,7 +321,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
 
 def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str], list[str]]:  # noqa: ANN401 - commands do not import web3
     """Refuse mistakes before anything is sent. Print doubts. Return both."""
-    from quorumbook.cluster.settlement.procedures.lasting_terms import (
+    from quorumbook.cluster.services.settlement.procedures.lasting_terms import (
         doubts,
         mistakes,
         version_doubts,
@@ -343,7 +346,7 @@ def _check_vault(
     warnings: list[str],
 ) -> list["Finding"]:
     """Compare a vault that somebody else may have deployed. Add to `warnings` what is unknown."""
-    from quorumbook.cluster.chain.deployment import has_plain_creation
+    from quorumbook.cluster.runtime.chain.deployment import has_plain_creation
     from quorumbook.contracts.deploy import Finding, compare
 
     findings = list(compare(chain, vault, terms))

@@ -9,25 +9,25 @@ from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 import click
 
-from quorumbook.cluster.commands.options.subjects import payee_record
-from quorumbook.cluster.commands.options.values import NUMBER
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.settlement.guardian import printed_calls
-from quorumbook.cluster.commands.settlement.long_reads import rebuilding
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.options.subjects import payee_record
+from quorumbook.cluster.cli.commands.options.values import NUMBER
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.settlement.guardian import printed_calls
+from quorumbook.cluster.cli.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     address,
     block_option,
 )
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_wallet import VaultWallet
-    from quorumbook.cluster.output.progress import Progress
-    from quorumbook.cluster.settlement.procedures.exits import Redeemed
-    from quorumbook.cluster.settlement.procedures.loading import Loader
+    from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.runtime.output.progress import Progress
+    from quorumbook.cluster.services.settlement.procedures.exits import Redeemed
+    from quorumbook.cluster.services.settlement.procedures.loading import Loader
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -49,7 +49,7 @@ def _proofs_option(command: _Command) -> _Command:
 def _loader(
     own: "VaultWallet", access: Access, proofs: Path | None, show: "Progress", block: int = 0
 ) -> "Loader":
-    from quorumbook.cluster.settlement.procedures.loading import Loader
+    from quorumbook.cluster.services.settlement.procedures.loading import Loader
 
     folder = proofs or (access.key.parent if access.key else access.data)
     return Loader(own, show, block, folder=folder, note=show.note)
@@ -72,7 +72,7 @@ def claim(*, account: str, now: bool, access: Access) -> Result:
     is_address = account.startswith("0x")
     owner = address(account) if is_address else payee_record(access.data, account).address
     with access.opened() as own:
-        from quorumbook.cluster.settlement.procedures import exits
+        from quorumbook.cluster.services.settlement.procedures import exits
         from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
 
         if now and own.chain_id not in DEVELOPMENT_CHAINS:
@@ -115,7 +115,7 @@ def leave(*, access: Access, is_printed: bool = False, owner: str | None = None)
 
     Example: quorumbook settlement exit --wallet wallet.key
     """
-    from quorumbook.cluster.settlement.procedures import exits
+    from quorumbook.cluster.services.settlement.procedures import exits
 
     if is_printed:
         with access.open_reader() as vault:
@@ -147,7 +147,7 @@ def freeze(*, owner: str | None, access: Access) -> Result:
     Example: quorumbook settlement freeze --wallet wallet.key
     """
     with access.opened() as own:
-        from quorumbook.cluster.settlement.procedures import exits
+        from quorumbook.cluster.services.settlement.procedures import exits
 
         leaving = address(owner) if owner else own.address
         exits.freeze(own, leaving)
@@ -187,7 +187,7 @@ def redeem(
     Example: quorumbook settlement redeem --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.settlement.procedures import exits, proven_exits
+        from quorumbook.cluster.services.settlement.procedures import exits, proven_exits
 
         whose = address(owner) if owner else own.address
         if not own.contract.has_root:
@@ -238,7 +238,7 @@ def escape(*, owner: str | None, proofs: Path | None, access: Access) -> Result:
     Example: quorumbook settlement escape --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as show:
-        from quorumbook.cluster.settlement.procedures import exits, proven_exits
+        from quorumbook.cluster.services.settlement.procedures import exits, proven_exits
 
         whose = address(owner) if owner else own.address
         if not own.contract.has_root:

@@ -8,23 +8,23 @@ from typing import TYPE_CHECKING, Final
 import click
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.commands.options.values import NUMBER
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.rotate import pending_keys
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.options.values import NUMBER
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.rotate import pending_keys
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     block_option,
     place_options,
 )
-from quorumbook.cluster.output.console import price, print_lines, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.runtime.output.console import price, print_lines, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
-    from quorumbook.cluster.settlement.procedures.guardian import GuardianStatus
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+    from quorumbook.cluster.services.settlement.procedures.guardian import GuardianStatus
 
 _PAUSE_HOURS_MAX: Final = 72
 """PAUSE_MAX of contracts/src/Guardian.sol."""
@@ -75,7 +75,7 @@ def sends_calls(
 
 
 def _standing(vault: "VaultReader") -> Result:
-    from quorumbook.cluster.settlement.procedures.guardian import read_status
+    from quorumbook.cluster.services.settlement.procedures.guardian import read_status
 
     return _shown(read_status(vault))
 
@@ -134,8 +134,8 @@ def give_back(
         raise click.UsageError(
             "give the numbers of withdrawals, or the last correct batch with --after"
         )
-    from quorumbook.cluster.chain.withdrawal_queue import queued
-    from quorumbook.cluster.settlement.procedures.guardian import returns, returns_after
+    from quorumbook.cluster.runtime.chain.withdrawal_queue import queued
+    from quorumbook.cluster.services.settlement.procedures.guardian import returns, returns_after
 
     if after is not None:
         return returns_after(vault, after, block)
@@ -184,11 +184,11 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
     Example: quorumbook settlement guardian propose keys.json --signature 0x...
     --wallet guardian.key
     """
-    from quorumbook.cluster.settlement.procedures.multisig_message import (
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
-    from quorumbook.cluster.settlement.procedures.rotation import Proposal, proposal_call
+    from quorumbook.cluster.services.settlement.procedures.rotation import Proposal, proposal_call
 
     _require(is_possible=vault.contract.names_proposers)
     with failures_explained(MessageFileError):
@@ -206,11 +206,11 @@ def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
 
     Example: quorumbook settlement guardian approve keys.json --wallet guardian.key
     """
-    from quorumbook.cluster.settlement.procedures.multisig_message import (
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
-    from quorumbook.cluster.settlement.procedures.rotation import Proposal, approval_call
+    from quorumbook.cluster.services.settlement.procedures.rotation import Proposal, approval_call
 
     if not vault.contract.needs_consent:
         print_lines(f"version {vault.version} of the vault needs no consent to new keys", err=True)

@@ -6,18 +6,18 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.settlement.vault_options import address
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.cli.commands.settlement.vault_options import address
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
 
 
 @contextmanager
 def rebuilding() -> Iterator[Progress]:
     """Show progress, and explain published data that does not lead to the vault's root."""
-    from quorumbook.cluster.settlement.state_tree.difference import DataError
+    from quorumbook.cluster.services.settlement.state_tree.difference import DataError
 
     try:
         with Progress() as progress:
@@ -31,7 +31,7 @@ def rebuilding() -> Iterator[Progress]:
 
 def root_proof(vault: "VaultReader", account: str, first_block: int) -> dict[str, object]:
     """Return the proof for an account's number or an owner's address, as JSON types."""
-    from quorumbook.cluster.settlement.published.proving import account_proof
+    from quorumbook.cluster.services.settlement.published.proving import account_proof
 
     number = int(account) if account.isdigit() else vault.call("accountOf", address(account))
     with rebuilding() as show:

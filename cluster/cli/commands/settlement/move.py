@@ -9,27 +9,27 @@ import click
 import msgspec
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.guardian import sends_calls
-from quorumbook.cluster.commands.settlement.long_reads import rebuilding
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.guardian import sends_calls
+from quorumbook.cluster.cli.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
     signer_option,
 )
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
-    from quorumbook.cluster.settlement.procedures.moving import MoveStatus
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+    from quorumbook.cluster.services.settlement.procedures.moving import MoveStatus
 
 
 def _standing(vault: "VaultReader") -> Result:
-    from quorumbook.cluster.settlement.procedures import moving
+    from quorumbook.cluster.services.settlement.procedures import moving
 
     with rebuilding() as progress:
         found, now = moving.read_status(vault, progress), vault.now()
@@ -71,8 +71,8 @@ def prepare(*, file: Path, successor: str, days: int, access: Access) -> Result:
 
     Example: quorumbook settlement move prepare move.json --to 0x... --vault 0x...
     """
-    from quorumbook.cluster.settlement.procedures import moving
-    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
+    from quorumbook.cluster.services.settlement.procedures import moving
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 
     with _explained(), access.open_reader() as vault:
         made = moving.prepare(vault, successor, days)
@@ -92,10 +92,10 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement move sign move.json --signer-key file:signer.key
     """
-    from quorumbook.cluster.settlement.procedures.moving import Move
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.procedures.moving import Move
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     with _explained(), failures_explained(SignerError):
         found = read_message(file, Move)
@@ -113,8 +113,8 @@ def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -
 
     Example: quorumbook settlement move announce move.json --signature 0x... --wallet guardian.key
     """
-    from quorumbook.cluster.settlement.procedures import moving
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures import moving
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
 
     with _explained():
         return [moving.announce(vault, read_message(file, moving.Move), signatures)]
@@ -150,7 +150,7 @@ def begin(
 
     Example: quorumbook settlement move begin --last-batch 1207 --wallet guardian.key
     """
-    from quorumbook.cluster.settlement.procedures import moving
+    from quorumbook.cluster.services.settlement.procedures import moving
 
     with _explained(), rebuilding() as progress:
         call = moving.begin(
@@ -170,7 +170,7 @@ def finish(*, access: Access) -> Result:
     Example: quorumbook settlement move finish --wallet wallet.key
     """
     with access.opened() as own, rebuilding() as progress:
-        from quorumbook.cluster.settlement.procedures import moving
+        from quorumbook.cluster.services.settlement.procedures import moving
 
         carried = moving.carry(own, progress)
     text = f"{usdc(carried.moved)} USDC moved, {usdc(carried.paid)} USDC paid"
@@ -216,7 +216,7 @@ def _next_step(found: "MoveStatus", now: int) -> str:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
 
     with failures_explained(MessageFileError):
         yield

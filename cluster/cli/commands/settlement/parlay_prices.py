@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.parlay_legs import ParlayLeg
-from quorumbook.cluster.output.console import print_lines
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.node.domain.terms import LegResult
 from quorumbook.node.domain.units import PRICE_SCALE
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
 
 
 class ParlayPrices:
@@ -107,7 +107,7 @@ async def _legs_in_venue(wanted: set[int], client: Client) -> dict[int, Sequence
 
 
 def _legs_in_history(data: Path, wanted: list[int]) -> Mapping[int, Sequence[ParlayLeg]]:
-    from quorumbook.cluster.deploy.history import open_history
+    from quorumbook.cluster.operations.deploy.history import open_history
 
     try:
         with open_history(data) as history:

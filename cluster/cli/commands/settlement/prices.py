@@ -7,22 +7,22 @@ import click
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.options.values import NUMBER, PRICE
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.long_reads import rebuilding
-from quorumbook.cluster.commands.settlement.parlay_prices import ParlayPrices
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.options.values import NUMBER, PRICE
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.cli.commands.settlement.parlay_prices import ParlayPrices
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     place_options,
     prices_by_market,
     signer_option,
 )
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import price
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import price
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.times import chain_time
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -57,8 +57,8 @@ def prepare(*, file: Path, named: tuple[tuple[int, int], ...], access: Access) -
 
     Example: quorumbook settlement prices prepare prices.json --price 17 1 --price 23 0
     """
-    from quorumbook.cluster.settlement.procedures import final_prices
-    from quorumbook.cluster.settlement.procedures.multisig_message import (
+    from quorumbook.cluster.services.settlement.procedures import final_prices
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
         MessageFileError,
         write_message,
     )
@@ -90,13 +90,13 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement prices sign prices.json --signer-key file:signer.key
     """
-    from quorumbook.cluster.settlement.procedures.final_prices import Prices
-    from quorumbook.cluster.settlement.procedures.multisig_message import (
+    from quorumbook.cluster.services.settlement.procedures.final_prices import Prices
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     with failures_explained(MessageFileError, SignerError):
         found = read_message(file, Prices)
@@ -127,8 +127,8 @@ def settle(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result
 
     Example: quorumbook settlement prices settle prices.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.procedures import final_prices
-    from quorumbook.cluster.settlement.procedures.multisig_message import (
+    from quorumbook.cluster.services.settlement.procedures import final_prices
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
         MessageFileError,
         read_message,
     )

@@ -8,7 +8,7 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.commands.options.backup_options import (
+from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     backup_failures_explained,
     key_options,
@@ -17,21 +17,24 @@ from quorumbook.cluster.commands.options.backup_options import (
     store_argument,
     warn,
 )
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.settlement.vault_options import Access, rpc_option
-from quorumbook.cluster.commands.venue_access import read
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import chain_failures_explained, settlers_providers
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, rpc_option
+from quorumbook.cluster.cli.commands.venue_access import read
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.settlement.bound_vault import (
+    chain_failures_explained,
+    settlers_providers,
+)
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.backups.lost_credit import LostCredit
-    from quorumbook.cluster.settlement.procedures.removed_deposits import InboxInBlock
+    from quorumbook.cluster.services.backups.lost_credit import LostCredit
+    from quorumbook.cluster.services.settlement.procedures.removed_deposits import InboxInBlock
 
 _PAGE: Final = "docs/on-call/removed-deposit.md"
 _NOT_HALTED: Final = (
@@ -68,7 +71,7 @@ def repair(
 
     Example: quorumbook settlement repair s3://backups/exchange
     """
-    from quorumbook.cluster.settlement.procedures.removed_deposits import (
+    from quorumbook.cluster.services.settlement.procedures.removed_deposits import (
         InboxInBlock,
         open_with_two,
     )
@@ -117,7 +120,7 @@ def _find_credit(
     store: str, choice: KeyChoice, scratch: Path | None, inbox: "InboxInBlock"
 ) -> "LostCredit":
     """Return the first lost credit. Raises DeploymentError if no restore can remove it."""
-    from quorumbook.cluster.backups.lost_credit import first_lost_credit
+    from quorumbook.cluster.services.backups.lost_credit import first_lost_credit
 
     with scratch_folder(scratch) as folder, Progress() as progress:
         lost = first_lost_credit(choice.open(store)[0], folder, progress, warn, inbox.has)
@@ -188,9 +191,11 @@ def forget(*, record: Path, vault: str, rpc: tuple[str, ...]) -> Result:
 
     Example: quorumbook settlement forget --vault 0x... --record signed.db
     """
-    from quorumbook.cluster.settlement.procedures.removed_deposits import forget_dead_batches
-    from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.procedures.removed_deposits import (
+        forget_dead_batches,
+    )
+    from quorumbook.cluster.services.settlement.signers.signed_batches import SignedBatches
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     with (
         failures_explained(SignerError),

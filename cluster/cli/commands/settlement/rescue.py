@@ -7,31 +7,31 @@ from typing import TYPE_CHECKING, Final
 
 import click
 
-from quorumbook.cluster.commands.options.final_steps import is_asking, yes_option
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.options.values import USDC
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.settlement.long_reads import rebuilding
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.options.final_steps import is_asking, yes_option
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.options.values import USDC
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     block_option,
 )
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import chain_time
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
-    from quorumbook.cluster.chain.vault_wallet import VaultWallet
-    from quorumbook.cluster.chain.withdrawal_queue import Queued
-    from quorumbook.cluster.output.progress import Progress
-    from quorumbook.cluster.settlement.procedures.payment_plan import Cost, Owed, Plan
-    from quorumbook.cluster.settlement.procedures.proof_files import Written
-    from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
-    from quorumbook.cluster.settlement.state_tree.tree import StateTree
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+    from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued
+    from quorumbook.cluster.runtime.output.progress import Progress
+    from quorumbook.cluster.services.settlement.procedures.payment_plan import Cost, Owed, Plan
+    from quorumbook.cluster.services.settlement.procedures.proof_files import Written
+    from quorumbook.cluster.services.settlement.procedures.signed_results import SignedResults
+    from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
-_PAGES: Final = Path(__file__).parents[2] / "web/page/dist"
+_PAGES: Final = Path(__file__).parents[3] / "web/page/dist"
 _REFUSALS_SHOWN: Final = 20
 
 
@@ -60,8 +60,11 @@ def rescue(
     if cost and pay:
         raise click.UsageError("--cost sends nothing, and --pay shows the cost too: give only one")
     with access.opened() if pay else access.open_reader() as vault, rebuilding() as show:
-        from quorumbook.cluster.chain.vault_wallet import VaultWallet
-        from quorumbook.cluster.settlement.procedures.payment_plan import cost_of, plan_payments
+        from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+        from quorumbook.cluster.services.settlement.procedures.payment_plan import (
+            cost_of,
+            plan_payments,
+        )
 
         _check_vault(vault, pays=cost or pay)
         tree, withdrawals, written = _write(vault, folder, block, show)
@@ -106,8 +109,8 @@ def _check_vault(vault: "VaultReader", *, pays: bool) -> None:
 def _write(
     vault: "VaultReader", folder: Path, block: int, show: "Progress"
 ) -> tuple["StateTree", list["Queued"], "Written"]:
-    from quorumbook.cluster.chain.withdrawal_queue import queued
-    from quorumbook.cluster.settlement.procedures import proof_files
+    from quorumbook.cluster.runtime.chain.withdrawal_queue import queued
+    from quorumbook.cluster.services.settlement.procedures import proof_files
 
     try:
         tree = proof_files.frozen_tree(vault, folder, show, block)
@@ -121,9 +124,9 @@ def _write(
 
 def _signed_results(vault: "VaultReader", tree: "StateTree", show: "Progress") -> "SignedResults":
     """Read the results that wait for held markets. A wallet makes the ready ones final."""
-    from quorumbook.cluster.chain.vault_wallet import VaultWallet
-    from quorumbook.cluster.settlement.procedures.loading import Loader
-    from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
+    from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.services.settlement.procedures.loading import Loader
+    from quorumbook.cluster.services.settlement.procedures.signed_results import SignedResults
 
     show("reading the signed results")
     results = SignedResults(vault, (+tree.state.holders).keys() - tree.state.prices.keys())
@@ -161,7 +164,7 @@ def _pay(
     show: "Progress",
     unread_results: str,
 ) -> Result:
-    from quorumbook.cluster.settlement.procedures.paying_everybody import pay
+    from quorumbook.cluster.services.settlement.procedures.paying_everybody import pay
 
     paid = pay(own, tree, plan, estimate, show)
     rest, lines = _rest(own, plan, paid.limited)

@@ -13,23 +13,23 @@ import click
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.settler_options import config_option
-from quorumbook.cluster.commands.settlement.vault_options import signer_option
-from quorumbook.cluster.commands.venue_access import trade_each
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.output.error_hints import advised_refusal
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import chain_time
-from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.settler_options import config_option
+from quorumbook.cluster.cli.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.cli.commands.venue_access import trade_each
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.output.error_hints import advised_refusal
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import chain_time
+from quorumbook.cluster.services.settlement.procedures.settler_chain import answering, payer
 from quorumbook.config import SettlerConfig, load_settler
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.terms import Role
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.procedures.rotation import RotationStatus
+    from quorumbook.cluster.services.settlement.procedures.rotation import RotationStatus
 
 _gas_option = click.option(
     "--gas", type=click.IntRange(min=21_000), help="Gas limit. Default: an estimate."
@@ -91,8 +91,8 @@ def prepare(
 
     Example: quorumbook settlement rotate prepare keys.json --signer 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.procedures import rotation
-    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
+    from quorumbook.cluster.services.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 
     with _explained():
         chain = load_settler(file).chain
@@ -117,9 +117,9 @@ def sign(*, proposal: Path, where: str) -> Result:
 
     Example: quorumbook settlement rotate sign keys.json --signer-key file:signer.key
     """
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
-    from quorumbook.cluster.settlement.procedures.rotation import Proposal
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures.rotation import Proposal
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
 
     with _explained():
         found = read_message(proposal, Proposal)
@@ -144,8 +144,8 @@ def announce(*, proposal: Path, file: Path) -> Result:
 
     Example: quorumbook settlement rotate announce keys.json --config settler.toml
     """
-    from quorumbook.cluster.settlement.procedures import rotation
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
 
     with _explained():
         config, found = load_settler(file), read_message(proposal, rotation.Proposal)
@@ -191,8 +191,8 @@ def propose(
 
     Example: quorumbook settlement rotate propose keys.json --signature 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.procedures import rotation
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
 
     with _explained():
         config = load_settler(file)
@@ -243,7 +243,7 @@ def finish(
 
     Example: quorumbook settlement rotate finish --config settler.toml
     """
-    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures import rotation
 
     with _explained():
         config = load_settler(file)
@@ -255,7 +255,7 @@ def finish(
 
 
 def _standing(config: SettlerConfig) -> Result:
-    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures import rotation
 
     with _explained():
         standing = rotation.read_status(answering(config.chain), config.chain.vault)
@@ -302,9 +302,9 @@ def _public_key(text: str) -> bytes:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 
     with failures_explained(ChainError, MessageFileError, SignerError, *FAILURES):

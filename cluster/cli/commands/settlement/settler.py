@@ -9,32 +9,35 @@ import click
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, ReplicaRecord, VaultRecord
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.questions import require_yes
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.output_options import json_option
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.long_reads import root_proof
-from quorumbook.cluster.commands.settlement.settler_options import config_option, with_chain
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.output_options import json_option
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.long_reads import root_proof
+from quorumbook.cluster.cli.commands.settlement.settler_options import config_option, with_chain
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     address,
     block_option,
     place_options,
     rpc_option,
 )
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.deploy.kinds import require_development_chain
-from quorumbook.cluster.output.console import print_lines, usdc
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.settlement.bound_vault import chain_failures_explained, settlers_providers
-from quorumbook.cluster.venue.play_money import require_no_play_money
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.operations.deploy.kinds import require_development_chain
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.output.console import print_lines, usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.play_money import require_no_play_money
+from quorumbook.cluster.services.settlement.bound_vault import (
+    chain_failures_explained,
+    settlers_providers,
+)
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_chain import Chain
-    from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+    from quorumbook.cluster.runtime.chain.vault_chain import Chain
+    from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 _VAULT_IS_AHEAD: Final = (
     "`by_batches` is the vault's balance; asset 0 is cash in micro-USDC, others are lots of a "
@@ -53,9 +56,9 @@ def run(*, file: Path, as_json: bool) -> None:
 
     Example: quorumbook settlement run --config settler.toml
     """
-    from quorumbook.cluster.service.logs import log_to_output
-    from quorumbook.cluster.settlement.settler import running
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.service.logs import log_to_output
+    from quorumbook.cluster.services.settlement.settler import running
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.config import load_settler
 
     log_to_output(as_json=as_json)
@@ -119,7 +122,7 @@ def _check_binding(
         if sys.stdin.isatty():
             require_yes("A binding is permanent. Bind it unchecked?")
         return _UNKNOWN_CODE
-    from quorumbook.cluster.settlement.procedures.lasting_terms import check_binding
+    from quorumbook.cluster.services.settlement.procedures.lasting_terms import check_binding
 
     with chain_failures_explained():
         return check_binding(urls, chain_id, vault, fee_owner, agree=agree) or _UNKNOWN_CODE
@@ -210,9 +213,9 @@ def resubmit(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> int:
-        from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
-        from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
-        from quorumbook.cluster.settlement.settler.settler import PollIntervals
+        from quorumbook.cluster.services.settlement.settler.any_verifier import AnyVerifier
+        from quorumbook.cluster.services.settlement.settler.batch_submitter import BatchSubmitter
+        from quorumbook.cluster.services.settlement.settler.settler import PollIntervals
 
         state = await exchange.state()
         if state is None:
@@ -247,8 +250,8 @@ def proof(*, account: str, block: int, access: Access) -> Result:
 
     Example: quorumbook settlement proof 17 --vault 0x...
     """
-    from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.ledger.history import settled_ledger
+    from quorumbook.cluster.services.settlement.alarms import Alarm
+    from quorumbook.cluster.services.settlement.ledger.history import settled_ledger
 
     async def work(chain: "Chain") -> dict[str, object]:
         ledger = await settled_ledger(chain)
@@ -292,8 +295,8 @@ def reconcile(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> Result:
-        from quorumbook.cluster.settlement import reconciling
-        from quorumbook.cluster.settlement.procedures.restored import unknown_batch
+        from quorumbook.cluster.services.settlement import reconciling
+        from quorumbook.cluster.services.settlement.procedures.restored import unknown_batch
 
         found, notes = await reconciling.reconcile_vault(chain), []
         if unknown := await unknown_batch(chain, exchange):

@@ -9,16 +9,16 @@ from typing import TYPE_CHECKING, TypeVar
 import click
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.output.error_hints import advised_refusal
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.procedures.settler_chain import answering, payer
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.runtime.output.error_hints import advised_refusal
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.procedures.settler_chain import answering, payer
 from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_chain import Chain
-    from quorumbook.cluster.chain.vault_wallet import VaultWallet
-    from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+    from quorumbook.cluster.runtime.chain.vault_chain import Chain
+    from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 _T = TypeVar("_T")
 
@@ -35,10 +35,10 @@ config_option = click.option(
 
 def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T]]) -> _T:
     """Run `work` with the chain and the node from a settler's configuration."""
-    from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.settler import running
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+    from quorumbook.cluster.services.settlement.alarms import Alarm
+    from quorumbook.cluster.services.settlement.settler import running
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     async def run() -> _T:
         async with running.opened(load_settler(file)) as (chain, exchange):
@@ -51,9 +51,9 @@ def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T
 @contextmanager
 def opened_by_settler(file: Path) -> "Iterator[VaultWallet]":
     """Open the vault with the key that pays a settler's gas. Explains failures."""
-    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-    from quorumbook.cluster.chain.vault_wallet import opened
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.runtime.chain.vault_wallet import opened
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 
     with failures_explained(ChainError, SignerError, *FAILURES):

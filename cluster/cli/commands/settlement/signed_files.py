@@ -8,17 +8,17 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.procedures.multisig_message import MultisigMessage
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import MultisigMessage
 
 
 @contextmanager
 def file_errors_explained() -> Iterator[None]:
     """Explain a file that cannot be read, written or used."""
-    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
 
     with failures_explained(MessageFileError):
         yield
@@ -58,9 +58,9 @@ def series_signature_options(command: Callable[..., None]) -> Callable[..., None
 
 def sign_file(file: Path, kind: "type[MultisigMessage]", where: str) -> str:
     """Return the signature of what is in `file`, with the key at `where`."""
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     with file_errors_explained(), failures_explained(SignerError):
         return read_message(file, kind).sign(private_key(where))

@@ -7,25 +7,25 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.commands.settlement.settler_options import (
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.settlement.settler_options import (
     config_option,
     opened_by_settler,
     with_chain,
 )
-from quorumbook.cluster.commands.settlement.signed_files import (
+from quorumbook.cluster.cli.commands.settlement.signed_files import (
     file_errors_explained,
     series_signature_options,
     sign_file,
 )
-from quorumbook.cluster.commands.settlement.vault_options import signer_option
+from quorumbook.cluster.cli.commands.settlement.vault_options import signer_option
 from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.payload import Payout
-    from quorumbook.cluster.chain.vault_chain import Chain, VaultSettings
-    from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+    from quorumbook.cluster.runtime.chain.payload import Payout
+    from quorumbook.cluster.runtime.chain.vault_chain import Chain, VaultSettings
+    from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 _PART_GAS: Final = 8_000_000
 """A quarter of what Arbitrum allows for a transaction."""
@@ -35,9 +35,9 @@ _parts = click.argument("parts", type=click.Path(dir_okay=False, path_type=Path)
 
 def _root_vault(file: Path) -> "VaultSettings | None":
     """Return a settler's vault if it stores a root, and so has no parts. The node is not asked."""
-    from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.settlement.settler.running import open_chain
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+    from quorumbook.cluster.services.settlement.settler.running import open_chain
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     async def ask() -> "VaultSettings":
         chain = open_chain(load_settler(file))
@@ -64,7 +64,7 @@ def payouts(*, file: Path) -> Result:
     """
 
     async def work(chain: "Chain", exchange: "VenueClient") -> "tuple[Payout, ...]":
-        from quorumbook.cluster.settlement.old_vaults import splitting
+        from quorumbook.cluster.services.settlement.old_vaults import splitting
 
         return await splitting.payouts_of_next(chain, exchange)
 
@@ -73,7 +73,7 @@ def payouts(*, file: Path) -> Result:
     with file_errors_explained():
         found = with_chain(file, work)
     with opened_by_settler(file) as own:
-        from quorumbook.cluster.settlement.old_vaults import splitting
+        from quorumbook.cluster.services.settlement.old_vaults import splitting
 
         paid = splitting.pay_out(own, found)
     return Result({"paid": paid}, f"{paid} positions of the next batch are paid out")
@@ -110,14 +110,14 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """
-    from quorumbook.cluster.settlement.old_vaults.splitting import Split
+    from quorumbook.cluster.services.settlement.old_vaults.splitting import Split
 
     async def work(chain: "Chain", exchange: "VenueClient") -> Split:
-        from quorumbook.cluster.settlement.old_vaults import splitting
+        from quorumbook.cluster.services.settlement.old_vaults import splitting
 
         return await splitting.prepare(chain, exchange, gas)
 
-    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 
     terms = _root_vault(file)
     with file_errors_explained():
@@ -144,7 +144,7 @@ def sign(*, parts: Path, where: str) -> Result:
 
     Example: quorumbook settlement split sign parts.json --signer-key file:signer.key
     """
-    from quorumbook.cluster.settlement.old_vaults.splitting import Split
+    from quorumbook.cluster.services.settlement.old_vaults.splitting import Split
 
     signature = sign_file(parts, Split, where)
     return Result({"signature": signature}, signature)
@@ -162,8 +162,8 @@ def send(*, parts: Path, signatures: tuple[str, ...], file: Path) -> Result:
 
     Example: quorumbook settlement split send parts.json --signature 0x... --config settler.toml
     """
-    from quorumbook.cluster.settlement.old_vaults import splitting
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.old_vaults import splitting
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
 
     if _root_vault(file):
         return Result({"sent": 0}, _NOT_NEEDED)

@@ -6,17 +6,17 @@ from typing import TYPE_CHECKING
 
 import click
 
-from quorumbook.cluster.commands.command_groups import SectionedGroup
-from quorumbook.cluster.commands.options.values import NUMBER, PRICE
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.commands.reporting.result import Result, Table, prints_result
-from quorumbook.cluster.commands.settlement.long_reads import rebuilding
-from quorumbook.cluster.commands.settlement.signed_files import (
+from quorumbook.cluster.cli.commands.command_groups import SectionedGroup
+from quorumbook.cluster.cli.commands.options.values import NUMBER, PRICE
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
+from quorumbook.cluster.cli.commands.settlement.long_reads import rebuilding
+from quorumbook.cluster.cli.commands.settlement.signed_files import (
     file_errors_explained,
     series_signature_options,
     sign_file,
 )
-from quorumbook.cluster.commands.settlement.vault_options import (
+from quorumbook.cluster.cli.commands.settlement.vault_options import (
     Access,
     access_options,
     block_option,
@@ -24,12 +24,12 @@ from quorumbook.cluster.commands.settlement.vault_options import (
     prices_by_market,
     signer_option,
 )
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.config.text_files import TextFileError, read_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.procedures.undoing import Deposit
+    from quorumbook.cluster.services.settlement.procedures.undoing import Deposit
 
 _file = click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
 
@@ -65,7 +65,7 @@ def give_back(*, access: Access) -> Result:
 
     Example: quorumbook settlement undo return --wallet wallet.key
     """
-    from quorumbook.cluster.settlement.procedures import undoing
+    from quorumbook.cluster.services.settlement.procedures import undoing
 
     with access.opened() as own:
         if own.contract.is_recovering(own) and not own.call("frozenAt"):
@@ -133,10 +133,10 @@ def prepare(
 
     Example: quorumbook settlement undo prepare undo.json --after 1207 --vault 0x...
     """
-    from quorumbook.cluster.settlement.alarms import Alarm
-    from quorumbook.cluster.settlement.old_vaults import undoing as old_undoing
-    from quorumbook.cluster.settlement.procedures import undoing, whole_state_undo
-    from quorumbook.cluster.settlement.procedures.multisig_message import write_message
+    from quorumbook.cluster.services.settlement.alarms import Alarm
+    from quorumbook.cluster.services.settlement.old_vaults import undoing as old_undoing
+    from quorumbook.cluster.services.settlement.procedures import undoing, whole_state_undo
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 
     named, calls = prices_by_market(prices), _read_calls(calls_file) if calls_file else ()
     choices = undoing.Choices(after, named, frozenset(excluded), inbox, without_queued)
@@ -205,7 +205,7 @@ def sign(*, file: Path, where: str) -> Result:
 
     Example: quorumbook settlement undo sign undo.json --signer-key file:next.key
     """
-    from quorumbook.cluster.settlement.procedures.undoing import Undo
+    from quorumbook.cluster.services.settlement.procedures.undoing import Undo
 
     signature = sign_file(file, Undo, where)
     return Result({"signature": signature}, signature)
@@ -223,8 +223,8 @@ def send(*, file: Path, signatures: tuple[str, ...], access: Access) -> Result:
 
     Example: quorumbook settlement undo send undo.json --signature 0x... --signature 0x...
     """
-    from quorumbook.cluster.settlement.procedures import undoing
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures import undoing
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
 
     with file_errors_explained(), access.opened() as own, Progress() as show:
         sent = undoing.send(own, read_message(file, undoing.Undo), signatures, show)

@@ -8,18 +8,18 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
-from quorumbook.cluster.commands.options.data_folder import data_option
-from quorumbook.cluster.commands.options.key_options import signer_key_option, wallet_option
-from quorumbook.cluster.commands.reporting.failures import failures_explained
-from quorumbook.cluster.output.error_hints import advised_refusal
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.key_options import signer_key_option, wallet_option
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.runtime.output.error_hints import advised_refusal
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.config.chain_providers import are_providers
 from quorumbook.contracts.addresses import AddressError, parse_address
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.chain.vault_reader import VaultReader
-    from quorumbook.cluster.chain.vault_wallet import VaultWallet
+    from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+    from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -54,7 +54,7 @@ class Access(NamedTuple):
     def open_reader(self) -> Iterator["VaultReader"]:
         """Open the vault for reading, without a key. A failure ends the program with its reason."""
         with _explained():
-            from quorumbook.cluster.chain.vault_reader import open_vault
+            from quorumbook.cluster.runtime.chain.vault_reader import open_vault
 
             with open_vault(*self.place) as vault:
                 yield vault
@@ -66,8 +66,8 @@ class Access(NamedTuple):
         On a development chain, no key is needed, also `as_guardian`.
         """
         with _explained():
-            from quorumbook.cluster.chain.vault_wallet import opened
-            from quorumbook.cluster.settlement.signers.key_signers import read_key
+            from quorumbook.cluster.runtime.chain.vault_wallet import opened
+            from quorumbook.cluster.services.settlement.signers.key_signers import read_key
 
             key = read_key(self.key) if self.key else None
             with opened(*self.place, key, as_guardian=as_guardian) as own:
@@ -156,8 +156,8 @@ def address(text: str) -> bytes:
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-    from quorumbook.cluster.settlement.signers.signers import SignerError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+    from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.contracts.deploy import FAILURES
 
     with failures_explained(SignerError, ChainError, *FAILURES):

@@ -3,11 +3,11 @@
 from collections.abc import Collection
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import OF_MARKETS
-from quorumbook.cluster.launch.changes.planning import differing_keys
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.public_file.change_plans import Change, program_in
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.deploy.programs import OF_MARKETS
+from quorumbook.cluster.operations.launch.changes.planning import differing_keys
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 
 MARKET_PROGRAMS: Final = frozenset(kind.name for kind in OF_MARKETS)
 _HOSTS: Final = ("claimer", "payer", "audit", "scheduler", "maker", "resolvers")

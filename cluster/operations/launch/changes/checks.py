@@ -5,15 +5,15 @@ from typing import Final
 
 from cryptography.x509 import load_pem_x509_certificates
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.launch.changes import planning
-from quorumbook.cluster.launch.changes.holders import former_holders
-from quorumbook.cluster.launch.changes.stores import key_of, old_store, store_of
-from quorumbook.cluster.launch.changes.wishes import CATCH_UP, MISSED, PAGE, wishes_in
-from quorumbook.cluster.launch.messages import Agreement, Proposal
-from quorumbook.cluster.launch.safes import AUTHORITIES, Safe
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.operations.launch.changes import planning
+from quorumbook.cluster.operations.launch.changes.holders import former_holders
+from quorumbook.cluster.operations.launch.changes.stores import key_of, old_store, store_of
+from quorumbook.cluster.operations.launch.changes.wishes import CATCH_UP, MISSED, PAGE, wishes_in
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, Safe
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.backups import backup_key
 
 _DAY_NS: Final = 86_400 * 10**9
 

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
-from quorumbook.cluster.launch.messages import Agreement, digest_of
-from quorumbook.cluster.public_file.change_plans import Change, program_in
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.machine_keys import PROGRAMS_WALLETS
+from quorumbook.cluster.operations.launch.messages import Agreement, digest_of
+from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 
 WEB: Final = "web"
 """Stands for all keys of the web servers, which always go together."""

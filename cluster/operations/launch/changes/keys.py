@@ -3,15 +3,19 @@
 from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.launch.changes.holders import WEB
-from quorumbook.cluster.launch.key_lists import kinds_of
-from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS, WEB_KEYS, file_in_safe
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, Proposal, seal
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.own_keys import new_secret, public_part
-from quorumbook.cluster.public_file.change_plans import Change, Handover
+from quorumbook.cluster.operations.launch.changes.holders import WEB
+from quorumbook.cluster.operations.launch.key_lists import kinds_of
+from quorumbook.cluster.operations.launch.machine_keys import (
+    PROGRAMS_WALLETS,
+    WEB_KEYS,
+    file_in_safe,
+)
+from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement, Proposal, seal
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.operations.public_file.change_plans import Change, Handover
 
 MOVABLE: Final = WEB_KEYS | PROGRAMS_WALLETS
 """Only these ever go from server to server. A program that moves gets a new key for its role."""

@@ -4,19 +4,19 @@ from collections import Counter
 from pathlib import Path
 
 from quorumbook.client import Client
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE, open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.members.access import MemberAccess
-from quorumbook.cluster.members.node_files import cluster_keys
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.members.wishes import usual_port
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.change_plans import Members, Node
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.venue.clients import OPERATOR
-from quorumbook.cluster.venue.keys_by_node import ask_each_node
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.members.access import MemberAccess
+from quorumbook.cluster.operations.members.node_files import cluster_keys
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.operations.members.wishes import usual_port
+from quorumbook.cluster.operations.public_file.change_plans import Members, Node
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY_SIZE, open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import OPERATOR
+from quorumbook.cluster.runtime.venue.keys_by_node import ask_each_node
 from quorumbook.node.member_frames import MembersChange
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.membership.requests import Change, ChangeRefusedError

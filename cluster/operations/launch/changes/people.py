@@ -3,9 +3,9 @@
 from collections.abc import Collection
 from typing import NamedTuple
 
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.quorum import Quorum
 
 
 class People(NamedTuple):

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import Final
 
-from quorumbook.cluster.launch.changes.additions import MARKET_PROGRAMS
-from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
-from quorumbook.cluster.launch.messages import SIGNER, Proposal
-from quorumbook.cluster.launch.quoting import quoted
-from quorumbook.cluster.machines.folders import DATABASE_CLIENT
-from quorumbook.cluster.public_file.change_plans import Change, program_in
+from quorumbook.cluster.operations.launch.changes.additions import MARKET_PROGRAMS
+from quorumbook.cluster.operations.launch.machine_keys import PROGRAMS_WALLETS
+from quorumbook.cluster.operations.launch.messages import SIGNER, Proposal
+from quorumbook.cluster.operations.launch.quoting import quoted
+from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT
+from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
 
 BOTH_AUTHORITIES: Final = "next-authorities.pem"
 """In an operator's folder: the old and the new authority, for bots."""

@@ -7,21 +7,29 @@ from typing import Final
 
 from msgspec import to_builtins
 
-from quorumbook.cluster.deploy.programs import BACKUP, MAKER, NODE, PAYER, SETTLER, SIGNER, WEB
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch.changes import people
-from quorumbook.cluster.launch.changes.holders import holders_in, known_to
-from quorumbook.cluster.launch.changes.keys import plan_keys
-from quorumbook.cluster.launch.changes.stores import key_of, old_store
-from quorumbook.cluster.launch.changes.wishes import PAGE, Wishes
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.settings import Needs, needs_of
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES
-from quorumbook.cluster.public_file.change_plans import Change, OldBackups, program_in
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, located
-from quorumbook.cluster.public_file.file_checks import errors_of
+from quorumbook.cluster.operations.deploy.programs import (
+    BACKUP,
+    MAKER,
+    NODE,
+    PAYER,
+    SETTLER,
+    SIGNER,
+    WEB,
+)
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch.changes import people
+from quorumbook.cluster.operations.launch.changes.holders import holders_in, known_to
+from quorumbook.cluster.operations.launch.changes.keys import plan_keys
+from quorumbook.cluster.operations.launch.changes.stores import key_of, old_store
+from quorumbook.cluster.operations.launch.changes.wishes import PAGE, Wishes
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.settings import Needs, needs_of
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES
+from quorumbook.cluster.operations.public_file.change_plans import Change, OldBackups, program_in
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, located
+from quorumbook.cluster.operations.public_file.file_checks import errors_of
 
 CHANGEABLE: Final = ("url", "markets", "operators", "administrators", "hosts")
 """The keys and tables of the public file that a change may touch."""

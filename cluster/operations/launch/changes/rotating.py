@@ -8,16 +8,16 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from quorumbook.cluster.launch.key_lists import ANEW
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement, Rotation
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.operations.launch.key_lists import ANEW
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement, Rotation
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import chain_time
 from quorumbook.config import load_settler
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.settlement.procedures.rotation import Proposal
+    from quorumbook.cluster.services.settlement.procedures.rotation import Proposal
 
 FILE: Final = "rotation.json"
 """In the leader's folder: the proposal that the guardian approves."""
@@ -27,8 +27,8 @@ _DAYS: Final = 30
 
 @contextmanager
 def _explained() -> Iterator[None]:
-    from quorumbook.cluster.chain.vault_chain import ChainError
-    from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
+    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
     from quorumbook.contracts.deploy import FAILURES
 
     try:
@@ -39,7 +39,7 @@ def _explained() -> Iterator[None]:
 
 def prepare(urls: str, agreement: Agreement) -> Rotation:
     """Return the vault's next rotation. Raises DeploymentError."""
-    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures import rotation
 
     signers, threshold = [*agreement.signers.values()], agreement.proposal.file.vault.threshold
     with _explained():
@@ -49,7 +49,7 @@ def prepare(urls: str, agreement: Agreement) -> Rotation:
 
 def message_of(agreement: Agreement, chosen: Rotation) -> "Proposal":
     """Return what the signers sign. Each server builds it from the approved agreement."""
-    from quorumbook.cluster.settlement.procedures.rotation import Proposal
+    from quorumbook.cluster.services.settlement.procedures.rotation import Proposal
     from quorumbook.contracts.deploy import ascending
 
     vault, signers = agreement.proposal.file.vault, ascending([*agreement.signers.values()])
@@ -62,9 +62,12 @@ def check(machine: Machine, providers: Sequence[str], message: "Proposal") -> No
 
     Without `providers`, those of the server's settler are asked. Raises DeploymentError.
     """
-    from quorumbook.cluster.chain.vault_reader import open_vault
-    from quorumbook.cluster.settlement.procedures import rotation
-    from quorumbook.cluster.settlement.procedures.multisig_message import from_hex, in_force
+    from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+    from quorumbook.cluster.services.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import (
+        from_hex,
+        in_force,
+    )
 
     with machine.as_programs_user():
         settlers = [load_settler(one) for one in machine.data.glob("settler-*/settler.toml")]
@@ -81,7 +84,7 @@ def check(machine: Machine, providers: Sequence[str], message: "Proposal") -> No
 
 def announce(machine: Machine, message: "Proposal") -> None:
     """Tell a server's settler to raise no alarm for a rotation. Raises DeploymentError, OSError."""
-    from quorumbook.cluster.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures import rotation
 
     with _explained(), machine.as_programs_user():
         for file in machine.data.glob("settler-*/settler.toml"):
@@ -90,8 +93,8 @@ def announce(machine: Machine, message: "Proposal") -> None:
 
 def advance(urls: str, file: Path, signatures: Sequence[str], gas_key: bytes) -> str:
     """Propose or install the rotation in a file, and return what it waits for; "" at its end."""
-    from quorumbook.cluster.settlement.procedures import rotation
-    from quorumbook.cluster.settlement.procedures.multisig_message import read_message
+    from quorumbook.cluster.services.settlement.procedures import rotation
+    from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
     from quorumbook.contracts.deploy import ascending
 
     with _explained():

@@ -1,7 +1,7 @@
 """Where an exchange's backups are. A new backup key needs a new place."""
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.services.backups import backup_key
 
 
 def store_of(backups: str, proposal_id: str) -> str:

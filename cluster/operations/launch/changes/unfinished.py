@@ -6,9 +6,9 @@ from typing import Final
 
 from msgspec import Struct
 
-from quorumbook.cluster.launch.messages import decode, encode
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.operations.launch.messages import decode, encode
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 FILE: Final = "unfinished.json"
 SIGNERS: Final = "signers"

@@ -2,7 +2,7 @@
 
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.public_file.change_plans import Change, Node
+from quorumbook.cluster.operations.public_file.change_plans import Change, Node
 
 PAGE: Final = "docs/exchange/changing-servers.md"
 MISSED: Final = f"If the exchange was changed while you were away, first catch up: see {PAGE}"

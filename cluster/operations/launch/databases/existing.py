@@ -20,20 +20,20 @@ from quorumbook.client.history.driver import UnprovenServerError
 from quorumbook.client.history.schema import PARTITIONED
 from quorumbook.client.history.server_identity import ADVICE
 from quorumbook.client.history.source import LOADING, HistoryLoadingError
-from quorumbook.cluster.catalogue import name_changes
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.history.binding import create_tables
-from quorumbook.cluster.history.partitions import adding
-from quorumbook.cluster.launch.kept_secrets import OWNER_VARIABLE
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import (
+from quorumbook.cluster.operations.launch.kept_secrets import OWNER_VARIABLE
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import (
     GRANTS,
     GROUP,
     OWNERS,
     role_name,
     script_without_superuser,
 )
-from quorumbook.cluster.machines.own_keys import verifier_of
+from quorumbook.cluster.operations.machines.own_keys import verifier_of
+from quorumbook.cluster.runtime.catalogue import name_changes
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.partitions import adding
 
 _LEAST_VERSION: Final = 150_000
 _WRITING: Final = "SELECT, INSERT, UPDATE, DELETE, TRUNCATE"

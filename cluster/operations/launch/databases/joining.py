@@ -5,11 +5,11 @@ from typing import Final
 
 from msgspec import structs
 
-from quorumbook.cluster.launch.databases import existing, replication
-from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.waiting import FixedTextError, Waits
+from quorumbook.cluster.operations.launch.databases import existing, replication
+from quorumbook.cluster.operations.launch.kept_secrets import read_kept, write_kept
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.waiting import FixedTextError, Waits
 from quorumbook.config.durable_files import write_whole
 
 

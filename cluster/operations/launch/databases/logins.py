@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from contextlib import closing
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.launch.databases import replication
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement
-from quorumbook.cluster.machines.database_roles import ROLES, role_name
-from quorumbook.cluster.machines.own_keys import DATABASE_LOGIN, verifier_of
-from quorumbook.cluster.public_file.exchange_file import Hosts
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.launch.databases import replication
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement
+from quorumbook.cluster.operations.machines.database_roles import ROLES, role_name
+from quorumbook.cluster.operations.machines.own_keys import DATABASE_LOGIN, verifier_of
+from quorumbook.cluster.operations.public_file.exchange_file import Hosts
 
 
 def renew_logins(machine: Machine, agreement: Agreement, passwords: Mapping[str, str]) -> None:

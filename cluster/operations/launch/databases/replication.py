@@ -8,15 +8,18 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, WaitLimits, open_database
-from quorumbook.cluster.launch.databases.standby_limits import raise_limits, restart_if_too_low
-from quorumbook.cluster.launch.kept_secrets import read_kept
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import STANDBY, role_name
-from quorumbook.cluster.machines.local_server import LocalServer, Timeline
-from quorumbook.cluster.machines.own_keys import verifier_of
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import Hosts
+from quorumbook.cluster.operations.launch.databases.standby_limits import (
+    raise_limits,
+    restart_if_too_low,
+)
+from quorumbook.cluster.operations.launch.kept_secrets import read_kept
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import STANDBY, role_name
+from quorumbook.cluster.operations.machines.local_server import LocalServer, Timeline
+from quorumbook.cluster.operations.machines.own_keys import verifier_of
+from quorumbook.cluster.operations.public_file.exchange_file import Hosts
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import sync_folder, write_whole
 

@@ -9,8 +9,8 @@ import re
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.machines.local_server import LocalServer
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.machines.local_server import LocalServer
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _IN_CONTROL_FILE: Final = {
     "max_connections": "max_connections",

@@ -5,22 +5,22 @@ from typing import NamedTuple
 
 from msgspec import UNSET, structs
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.launch import proposing
-from quorumbook.cluster.launch.changes import additions, members, people, planning
-from quorumbook.cluster.launch.changes.holders import former_holders
-from quorumbook.cluster.launch.changes.stores import store_of
-from quorumbook.cluster.launch.changes.wishes import CATCH_UP, Wishes
-from quorumbook.cluster.launch.messages import Proposal
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import AUTHORITIES, Safe, files_in
-from quorumbook.cluster.launch.settings import hash_of_key, scratch_in
-from quorumbook.cluster.launch.upkeep import publications
-from quorumbook.cluster.launch.vault import VaultWork
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.operations.launch import proposing
+from quorumbook.cluster.operations.launch.changes import additions, members, people, planning
+from quorumbook.cluster.operations.launch.changes.holders import former_holders
+from quorumbook.cluster.operations.launch.changes.stores import store_of
+from quorumbook.cluster.operations.launch.changes.wishes import CATCH_UP, Wishes
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, Safe, files_in
+from quorumbook.cluster.operations.launch.settings import hash_of_key, scratch_in
+from quorumbook.cluster.operations.launch.upkeep import publications
+from quorumbook.cluster.operations.launch.vault import VaultWork
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.backups import backup_key
 
 
 class Request(NamedTuple):

@@ -3,24 +3,24 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch import operator_folder
-from quorumbook.cluster.launch.changes import plan_text, rotating
-from quorumbook.cluster.launch.changes.unfinished import (
+from quorumbook.cluster.operations.launch import operator_folder
+from quorumbook.cluster.operations.launch.changes import plan_text, rotating
+from quorumbook.cluster.operations.launch.changes.unfinished import (
     DUMP,
     SIGNERS,
     Unfinished,
     read_unfinished,
     write_unfinished,
 )
-from quorumbook.cluster.launch.letters import Progress
-from quorumbook.cluster.launch.messages import Agreement, Proposal
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.vault import GAS_WEI, VaultWork
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.settlement.procedures.multisig_message import write_message
+from quorumbook.cluster.operations.launch.letters import Progress
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.services.backups.store import open_files
+from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 from quorumbook.contracts.deploy import local_account
 
 

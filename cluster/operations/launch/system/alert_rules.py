@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from importlib.resources import files
 from typing import Final
 
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _GROUP: Final = re.compile(r"(?m)^(?=  - name: )")
 _RULE: Final = re.compile(r"(?m)^(?=      - (?:alert|record): )")

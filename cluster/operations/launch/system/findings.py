@@ -8,15 +8,15 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.system import proxy, roles, settings, units
-from quorumbook.cluster.launch.system.units import UnitState
-from quorumbook.cluster.machines.server_settings import connections_for
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.system import proxy, roles, settings, units
+from quorumbook.cluster.operations.launch.system.units import UnitState
+from quorumbook.cluster.operations.machines.server_settings import connections_for
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.upgrading import is_unfinished
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.upgrading import is_unfinished
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config import ConfigError
 
 _SYNC: Final = "run `quorumbook machine sync`"

@@ -9,13 +9,13 @@ from urllib.parse import urlsplit
 
 from cryptography import x509
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.system.settings import CADDY, CADDYFILE, readable_by
-from quorumbook.cluster.machines.placement import is_address
-from quorumbook.cluster.machines.server_settings import CERTIFICATE
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.services import systemctl
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.system.settings import CADDY, CADDYFILE, readable_by
+from quorumbook.cluster.operations.machines.placement import is_address
+from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import systemctl
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _ANSWER_SECONDS: Final = 10
 _SHORT_LIVED: Final = timedelta(days=31)

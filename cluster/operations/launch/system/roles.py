@@ -2,11 +2,11 @@
 
 from typing import Final
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.system.settings import has_postgresql
-from quorumbook.cluster.machines.database_roles import roles_version, update_script
-from quorumbook.cluster.machines.local_server import LocalServer
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.system.settings import has_postgresql
+from quorumbook.cluster.operations.machines.database_roles import roles_version, update_script
+from quorumbook.cluster.operations.machines.local_server import LocalServer
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 
 _DATABASE: Final = "quorumbook"
 _START: Final = "SET search_path = pg_catalog, pg_temp; SET statement_timeout = '1min';\n"

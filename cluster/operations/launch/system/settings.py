@@ -6,17 +6,17 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.system.alert_rules import updated_rules
-from quorumbook.cluster.machines import server_settings
-from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB
-from quorumbook.cluster.machines.local_server import LocalServer
-from quorumbook.cluster.markets.resolvers.user_agent import SITE_VARIABLE
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.operations.launch.system.alert_rules import updated_rules
+from quorumbook.cluster.operations.machines import server_settings
+from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB
+from quorumbook.cluster.operations.machines.local_server import LocalServer
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import has_systemd, program_of, systemctl
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.services import has_systemd, program_of, systemctl
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.resolvers.user_agent import SITE_VARIABLE
 from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import write_whole
 

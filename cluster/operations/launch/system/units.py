@@ -4,21 +4,26 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.system import proxy
-from quorumbook.cluster.launch.system.settings import (
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.operations.launch.system import proxy
+from quorumbook.cluster.operations.launch.system.settings import (
     CADDY,
     CADDYFILE,
     GENERATED_CADDYFILE,
     PROMETHEUS,
     has_postgresql,
 )
-from quorumbook.cluster.local.deployment import LOCAL_HOST, open_deployment
-from quorumbook.cluster.machines.placement import DATABASE_PORT, PROMETHEUS_PORT
-from quorumbook.cluster.machines.server_settings import ALERTMANAGER_PORT
-from quorumbook.cluster.machines.units import REPORTER, unit_name
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.services import NOT_READY, Services, systemctl, why_unready
+from quorumbook.cluster.operations.machines.placement import DATABASE_PORT, PROMETHEUS_PORT
+from quorumbook.cluster.operations.machines.server_settings import ALERTMANAGER_PORT
+from quorumbook.cluster.operations.machines.units import REPORTER, unit_name
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import (
+    NOT_READY,
+    Services,
+    systemctl,
+    why_unready,
+)
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, open_deployment
 from quorumbook.config import Endpoint
 
 POSTGRESQL: Final = "postgresql"

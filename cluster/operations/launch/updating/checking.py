@@ -3,15 +3,15 @@
 It believes only its own files on who the operators are, and how many must sign.
 """
 
-from quorumbook.cluster.launch.machine import HOST, Machine
-from quorumbook.cluster.launch.messages import Agreement
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in
-from quorumbook.cluster.launch.screen import own_errors
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local.deployment import CLUSTER_KEY
-from quorumbook.cluster.local.own_key import chosen_key
-from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.messages import Agreement
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, files_in
+from quorumbook.cluster.operations.launch.screen import own_errors
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.releases import quorum
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY
+from quorumbook.cluster.runtime.local.own_key import chosen_key
 from quorumbook.node.domain.terms import Role
 
 

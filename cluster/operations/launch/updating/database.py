@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from blake3 import blake3
 from msgspec import structs
 
-from quorumbook.cluster.launch.databases import replication
-from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Secrets
-from quorumbook.cluster.launch.upkeep.reporter import DATABASE
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import OPERATOR, STANDBY
-from quorumbook.cluster.public_file.exchange_file import Hosts
+from quorumbook.cluster.operations.launch.databases import replication
+from quorumbook.cluster.operations.launch.kept_secrets import read_kept, write_kept
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Secrets
+from quorumbook.cluster.operations.launch.upkeep.reporter import DATABASE
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import OPERATOR, STANDBY
+from quorumbook.cluster.operations.public_file.exchange_file import Hosts
 
 
 @dataclass(frozen=True, slots=True)

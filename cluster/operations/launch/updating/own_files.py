@@ -8,12 +8,12 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import SIGNER
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.machines import own_keys
-from quorumbook.cluster.machines.own_keys import OwnKey
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import SIGNER
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.machines import own_keys
+from quorumbook.cluster.operations.machines.own_keys import OwnKey
+from quorumbook.cluster.runtime.local.deployment import read_key
 
 _SETTLER: Final = re.compile(r"^settler-\d+/")
 

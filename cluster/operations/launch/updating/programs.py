@@ -11,25 +11,30 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.deploy.programs import BACKUP, MAKER, NODE, PAYER, SIGNER, WEB
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.changes.additions import MARKET_PROGRAMS
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.machine_keys import key_text, require_no_other_signer
-from quorumbook.cluster.launch.messages import Agreement, Secrets
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AUTHORITIES, files_in, write_files, write_members
-from quorumbook.cluster.launch.settings import NO_PASSWORD, Needs
-from quorumbook.cluster.launch.updating.own_files import key_files, path_of, units_in
-from quorumbook.cluster.launch.upkeep.configuring import update_web_file
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.machines import own_keys
-from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE
-from quorumbook.cluster.markets.secret_addresses import SECRET_PREFIX
-from quorumbook.cluster.public_file.change_plans import program_in
-from quorumbook.cluster.service.backup_progress import FOLDER, PROGRESS_FILE
+from quorumbook.cluster.operations.deploy.programs import BACKUP, MAKER, NODE, PAYER, SIGNER, WEB
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.changes.additions import MARKET_PROGRAMS
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.machine_keys import key_text, require_no_other_signer
+from quorumbook.cluster.operations.launch.messages import Agreement, Secrets
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import (
+    AUTHORITIES,
+    files_in,
+    write_files,
+    write_members,
+)
+from quorumbook.cluster.operations.launch.settings import NO_PASSWORD, Needs
+from quorumbook.cluster.operations.launch.updating.own_files import key_files, path_of, units_in
+from quorumbook.cluster.operations.launch.upkeep.configuring import update_web_file
+from quorumbook.cluster.operations.machines import own_keys
+from quorumbook.cluster.operations.public_file.change_plans import program_in
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.service.backup_progress import FOLDER, PROGRESS_FILE
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.markets.resolvers.sources import CHAINS_VARIABLE
+from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.membership.members_file import MEMBERS_FILE
 

@@ -7,19 +7,24 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import WEB
-from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.system import settings as system
-from quorumbook.cluster.launch.system.settings import CADDY, CADDYFILE, PROMETHEUS, Setting
-from quorumbook.cluster.launch.system.units import POSTGRESQL
-from quorumbook.cluster.launch.upkeep import configuring
-from quorumbook.cluster.machines.generated import job_entry
-from quorumbook.cluster.machines.server_settings import CERTIFICATE
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.services import has_systemd, why_unready
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.system import settings as system
+from quorumbook.cluster.operations.launch.system.settings import (
+    CADDY,
+    CADDYFILE,
+    PROMETHEUS,
+    Setting,
+)
+from quorumbook.cluster.operations.launch.system.units import POSTGRESQL
+from quorumbook.cluster.operations.launch.upkeep import configuring
+from quorumbook.cluster.operations.machines.generated import job_entry
+from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.services import has_systemd, why_unready
 from quorumbook.config import Endpoint
 
 _JOB: Final = re.compile(

@@ -12,18 +12,17 @@ from pathlib import Path
 
 from msgspec import structs
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.launch import kept_secrets, machine_keys, messages
-from quorumbook.cluster.launch.changes import keys as changed_keys
-from quorumbook.cluster.launch.changes import rotating
-from quorumbook.cluster.launch.changes.additions import MARKET_PROGRAMS
-from quorumbook.cluster.launch.machine import ALERTMANAGER
-from quorumbook.cluster.launch.messages import Agreement, Answer, Letter, Secrets, Stage
-from quorumbook.cluster.launch.providers import checked_providers
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.screen import own_errors
-from quorumbook.cluster.launch.server_steps import Joining, Options, Progress
-from quorumbook.cluster.launch.settings import (
+from quorumbook.cluster.operations.launch import kept_secrets, machine_keys, messages
+from quorumbook.cluster.operations.launch.changes import keys as changed_keys
+from quorumbook.cluster.operations.launch.changes import rotating
+from quorumbook.cluster.operations.launch.changes.additions import MARKET_PROGRAMS
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER
+from quorumbook.cluster.operations.launch.messages import Agreement, Answer, Letter, Secrets, Stage
+from quorumbook.cluster.operations.launch.providers import checked_providers
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.screen import own_errors
+from quorumbook.cluster.operations.launch.server_steps import Joining, Options, Progress
+from quorumbook.cluster.operations.launch.settings import (
     NO_NEEDS,
     NO_PROVIDER,
     Local,
@@ -32,19 +31,20 @@ from quorumbook.cluster.launch.settings import (
     scratch_in,
     write_folders,
 )
-from quorumbook.cluster.launch.system.settings import CADDY, PROMETHEUS
-from quorumbook.cluster.launch.updating import checking
-from quorumbook.cluster.launch.updating.database import DatabaseChange
-from quorumbook.cluster.launch.updating.own_files import key_files, path_of, read_keys
-from quorumbook.cluster.launch.updating.switching import Switch
-from quorumbook.cluster.launch.updating.trust import NewTrust
-from quorumbook.cluster.launch.upkeep.syncing import take_settings
-from quorumbook.cluster.launch.waiting import FixedTextError, Waits
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.machines.database_roles import OPTIONAL_ROLES
-from quorumbook.cluster.machines.own_keys import OwnKey, public_part
-from quorumbook.cluster.machines.server_settings import CERTIFICATE
-from quorumbook.cluster.public_file.change_plans import Change, program_in
+from quorumbook.cluster.operations.launch.system.settings import CADDY, PROMETHEUS
+from quorumbook.cluster.operations.launch.updating import checking
+from quorumbook.cluster.operations.launch.updating.database import DatabaseChange
+from quorumbook.cluster.operations.launch.updating.own_files import key_files, path_of, read_keys
+from quorumbook.cluster.operations.launch.updating.switching import Switch
+from quorumbook.cluster.operations.launch.updating.trust import NewTrust
+from quorumbook.cluster.operations.launch.upkeep.syncing import take_settings
+from quorumbook.cluster.operations.launch.waiting import FixedTextError, Waits
+from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES
+from quorumbook.cluster.operations.machines.own_keys import OwnKey, public_part
+from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
+from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.services.backups import backup_key
 
 
 class Updating(Joining):

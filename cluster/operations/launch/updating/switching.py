@@ -7,34 +7,38 @@ from pathlib import Path
 
 from msgspec import structs
 
-from quorumbook.cluster.deploy.programs import BACKUP, NODE, SETTLER, WEB
-from quorumbook.cluster.launch import kept_secrets
-from quorumbook.cluster.launch.databases.logins import renew_logins
-from quorumbook.cluster.launch.machine import HOST, Machine
-from quorumbook.cluster.launch.machine_keys import PROGRAMS_WALLETS
-from quorumbook.cluster.launch.messages import Agreement, Secrets, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
-from quorumbook.cluster.launch.settings import Needs
-from quorumbook.cluster.launch.system.settings import CADDY
-from quorumbook.cluster.launch.updating.database import DatabaseChange
-from quorumbook.cluster.launch.updating.own_files import units_in
-from quorumbook.cluster.launch.updating.programs import Programs
-from quorumbook.cluster.launch.updating.servers import Servers, await_web_processes, debians_units
-from quorumbook.cluster.launch.upkeep import configuring
-from quorumbook.cluster.launch.upkeep.syncing import restart_in_turn
-from quorumbook.cluster.local import spare_certificates
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.machines.units import DUMP, REPORTER, WATCH, unit_name
-from quorumbook.cluster.public_file.change_plans import Change
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.deploy.programs import BACKUP, NODE, SETTLER, WEB
+from quorumbook.cluster.operations.launch import kept_secrets
+from quorumbook.cluster.operations.launch.databases.logins import renew_logins
+from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.machine_keys import PROGRAMS_WALLETS
+from quorumbook.cluster.operations.launch.messages import Agreement, Secrets, encode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE
+from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.system.settings import CADDY
+from quorumbook.cluster.operations.launch.updating.database import DatabaseChange
+from quorumbook.cluster.operations.launch.updating.own_files import units_in
+from quorumbook.cluster.operations.launch.updating.programs import Programs
+from quorumbook.cluster.operations.launch.updating.servers import (
+    Servers,
+    await_web_processes,
+    debians_units,
+)
+from quorumbook.cluster.operations.launch.upkeep import configuring
+from quorumbook.cluster.operations.launch.upkeep.syncing import restart_in_turn
+from quorumbook.cluster.operations.machines.units import DUMP, REPORTER, WATCH, unit_name
+from quorumbook.cluster.operations.public_file.change_plans import Change
+from quorumbook.cluster.operations.public_file.exchange_file import (
     ExchangeFile,
     read_exchange,
     rewritten_text,
     with_settings,
 )
-from quorumbook.cluster.releases import quorum
-from quorumbook.cluster.releases.services import numbers_of, program_of
+from quorumbook.cluster.operations.releases import quorum
+from quorumbook.cluster.operations.releases.services import numbers_of, program_of
+from quorumbook.cluster.runtime.local import spare_certificates
+from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.text_files import read_text
 

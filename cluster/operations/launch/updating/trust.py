@@ -10,14 +10,14 @@ from pathlib import Path
 from cryptography.exceptions import InvalidSignature
 from cryptography.x509 import load_pem_x509_certificate
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Proposal, Secrets, encode
-from quorumbook.cluster.launch.safes import AUTHORITIES as SHARED_AUTHORITIES
-from quorumbook.cluster.launch.safes import with_authority
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.local import cluster_key, spare_certificates
-from quorumbook.cluster.local.deployment import CLUSTER_KEY_SIZE
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Proposal, Secrets, encode
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES as SHARED_AUTHORITIES
+from quorumbook.cluster.operations.launch.safes import with_authority
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.runtime.local import cluster_key, spare_certificates
+from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY_SIZE
+from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.audit.archive import seal_key
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS

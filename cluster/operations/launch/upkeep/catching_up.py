@@ -4,21 +4,25 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Final
 
-from quorumbook.cluster.backups.files import is_address
-from quorumbook.cluster.backups.s3_settings import KEYS, MACHINE_ROLE
-from quorumbook.cluster.launch.messages import is_signed
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.quoting import shortened
-from quorumbook.cluster.launch.safes import Safe
-from quorumbook.cluster.launch.signed_settings import SignedSettings, parse_signed, version_of
-from quorumbook.cluster.launch.upkeep.delivery import (
+from quorumbook.cluster.operations.launch.messages import is_signed
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.quoting import shortened
+from quorumbook.cluster.operations.launch.safes import Safe
+from quorumbook.cluster.operations.launch.signed_settings import (
+    SignedSettings,
+    parse_signed,
+    version_of,
+)
+from quorumbook.cluster.operations.launch.upkeep.delivery import (
     Offer,
     SettingsBucket,
     machines_offers,
     newest_of,
 )
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.services.backups.files import is_address
+from quorumbook.cluster.services.backups.s3_settings import KEYS, MACHINE_ROLE
 
 SIGN_AGAIN: Final = (
     "too few of today's operators have signed the newest settings, perhaps because a key was "

@@ -12,25 +12,32 @@ from typing import Any, Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.deploy.programs import MAKER, WEB
-from quorumbook.cluster.deploy.settings_text import toml_document
-from quorumbook.cluster.launch.kept_secrets import read_kept, write_kept
-from quorumbook.cluster.launch.machine import ALERTMANAGER, Machine
-from quorumbook.cluster.launch.signed_settings import SignedSettings, parse_signed
-from quorumbook.cluster.launch.system import settings
-from quorumbook.cluster.launch.upkeep.dumps import PERIOD_SECONDS, load_folder
-from quorumbook.cluster.launch.upkeep.isolation import hide_nodes
-from quorumbook.cluster.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
-from quorumbook.cluster.machines.generated import job_entry
-from quorumbook.cluster.machines.units import DUMP, LOAD, REPORTER, SYNC, WATCH, unit_name
-from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE
-from quorumbook.cluster.public_file import web_tables
-from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.public_file.named_files import names_of_copies
-from quorumbook.cluster.releases.services import numbers_of
-from quorumbook.cluster.web.settings import load_settings
-from quorumbook.cluster.web.site.settings import load_site
+from quorumbook.cluster.operations.deploy.programs import MAKER, WEB
+from quorumbook.cluster.operations.deploy.settings_text import toml_document
+from quorumbook.cluster.operations.launch.kept_secrets import read_kept, write_kept
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
+from quorumbook.cluster.operations.launch.signed_settings import SignedSettings, parse_signed
+from quorumbook.cluster.operations.launch.system import settings
+from quorumbook.cluster.operations.launch.upkeep.dumps import PERIOD_SECONDS, load_folder
+from quorumbook.cluster.operations.launch.upkeep.isolation import hide_nodes
+from quorumbook.cluster.operations.launch.upkeep.reporter import DUMPED, SETTINGS, STATUS
+from quorumbook.cluster.operations.machines.generated import job_entry
+from quorumbook.cluster.operations.machines.units import (
+    DUMP,
+    LOAD,
+    REPORTER,
+    SYNC,
+    WATCH,
+    unit_name,
+)
+from quorumbook.cluster.operations.public_file import web_tables
+from quorumbook.cluster.operations.public_file.alert_settings import alertmanager_settings
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.public_file.named_files import names_of_copies
+from quorumbook.cluster.operations.releases.services import numbers_of
+from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FILE
+from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.site.settings import load_site
 from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.loading import read

@@ -15,26 +15,26 @@ from typing import Final, NamedTuple, TypeVar
 
 import msgspec
 
-from quorumbook.cluster.backups.files import MissingFileError
-from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch.quoting import shortened
-from quorumbook.cluster.launch.signed_settings import (
+from quorumbook.cluster.operations.launch.quoting import shortened
+from quorumbook.cluster.operations.launch.signed_settings import (
     BYTES_MAX,
     SignedSettings,
     parse_signed,
     version_of,
 )
-from quorumbook.cluster.launch.upkeep.reporter import (
+from quorumbook.cluster.operations.launch.upkeep.reporter import (
     DATABASE,
     SETTINGS,
     STATUS,
     DatabaseStatus,
     Status,
 )
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.releases.quorum import Quorum
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.services.backups.files import MissingFileError
+from quorumbook.cluster.services.backups.store import open_files
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 _Page = TypeVar("_Page")

@@ -14,9 +14,9 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, DatabaseError
 from quorumbook.client.history.source import LOADING
-from quorumbook.cluster.launch.upkeep import loading_mark
-from quorumbook.cluster.launch.upkeep.postgresql_programs import Programs
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.launch.upkeep import loading_mark
+from quorumbook.cluster.operations.launch.upkeep.postgresql_programs import Programs
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 APPLICATION: Final = "quorumbook load"
 JOBS: Final = min(8, max(2, os.cpu_count() or 2))

@@ -26,24 +26,24 @@ from blake3 import blake3
 
 from quorumbook.client.history.database import Database, DatabaseError, open_database
 from quorumbook.client.history.source import require_loaded
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.encryption import EncryptedFiles, blocks_of
-from quorumbook.cluster.backups.files import (
+from quorumbook.cluster.operations.launch.kept_secrets import read_kept
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.upkeep import loading_mark
+from quorumbook.cluster.operations.launch.upkeep.dump_archive import DumpArchive
+from quorumbook.cluster.operations.launch.upkeep.postgresql_programs import Programs
+from quorumbook.cluster.operations.launch.upkeep.reporter import DUMPED
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.encryption import EncryptedFiles, blocks_of
+from quorumbook.cluster.services.backups.files import (
     DamagedFileError,
     LockedFileError,
     MissingFileError,
     StoreError,
 )
-from quorumbook.cluster.backups.store import open_files
-from quorumbook.cluster.launch.kept_secrets import read_kept
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.upkeep import loading_mark
-from quorumbook.cluster.launch.upkeep.dump_archive import DumpArchive
-from quorumbook.cluster.launch.upkeep.postgresql_programs import Programs
-from quorumbook.cluster.launch.upkeep.reporter import DUMPED
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.services.backups.store import open_files
 from quorumbook.config.durable_files import make_folder, replace
 
 PERIOD_SECONDS: Final = 7 * 86_400
@@ -206,7 +206,7 @@ class Dumps:
         Nobody can use the history until `complete` has returned. After an interruption, this goes
         on where it was. Also raises DatabaseError.
         """
-        from quorumbook.cluster.history.binding import create_tables
+        from quorumbook.cluster.services.history.binding import create_tables
 
         with closing(open_database(address)) as database, Progress() as progress:
             if loading_mark.read_loading(database) is None and self.newest_bytes() is None:

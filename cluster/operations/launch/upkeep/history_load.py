@@ -13,30 +13,36 @@ from msgspec import Struct
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
 from quorumbook.client.history.log_marks import read_mark
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.backups import database_restore
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.history.binding import create_tables
-from quorumbook.cluster.history.expiry import set_expiry
-from quorumbook.cluster.launch.databases import existing
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import decode, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.restored_data import open_backups
-from quorumbook.cluster.launch.safes import PUBLIC_FILE
-from quorumbook.cluster.launch.settings import scratch_in
-from quorumbook.cluster.launch.upkeep.dumps import WHOLE, Dumps, Show, load_folder, own_dumps
-from quorumbook.cluster.launch.upkeep.loading_mark import (
+from quorumbook.cluster.operations.launch.databases import existing
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import decode, encode
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.restored_data import open_backups
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE
+from quorumbook.cluster.operations.launch.settings import scratch_in
+from quorumbook.cluster.operations.launch.upkeep.dumps import (
+    WHOLE,
+    Dumps,
+    Show,
+    load_folder,
+    own_dumps,
+)
+from quorumbook.cluster.operations.launch.upkeep.loading_mark import (
     begin_loading,
     drop_history,
     end_loading,
     note,
     read_loading,
 )
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import read_exchange
-from quorumbook.cluster.restored_history import align_history
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.restored_history import align_history
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import database_restore
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.expiry import set_expiry
 from quorumbook.config.durable_files import make_folder, write_whole
 
 _FILE: Final = "plan.json"

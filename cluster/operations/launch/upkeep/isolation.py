@@ -7,9 +7,9 @@ whole folders instead, and show only the node's public files.
 
 from typing import Final
 
-from quorumbook.cluster.deploy.programs import MAKER, NODE, RESOLVER, SCHEDULER, WEB
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.releases.services import numbers_of, program_of
+from quorumbook.cluster.operations.deploy.programs import MAKER, NODE, RESOLVER, SCHEDULER, WEB
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.releases.services import numbers_of, program_of
 from quorumbook.config.durable_files import write_whole
 
 DROP_IN: Final = "hide-node.conf"

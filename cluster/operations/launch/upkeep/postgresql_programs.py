@@ -10,7 +10,7 @@ from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.server_identity import demanding_proof
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _DEFAULTS: Final = {
     "connect_timeout": "10",

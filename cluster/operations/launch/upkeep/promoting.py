@@ -4,16 +4,16 @@ import time
 from collections.abc import Callable
 from typing import Final
 
-from quorumbook.cluster.launch.databases.replication import Pair, match_primary
-from quorumbook.cluster.launch.upkeep.delivery import database_statuses
-from quorumbook.cluster.launch.upkeep.watching import (
+from quorumbook.cluster.operations.launch.databases.replication import Pair, match_primary
+from quorumbook.cluster.operations.launch.upkeep.delivery import database_statuses
+from quorumbook.cluster.operations.launch.upkeep.watching import (
     UNCONFIRMED_SECONDS_MAX,
     majority_of,
     timelines_at_nodes,
 )
-from quorumbook.cluster.launch.waiting import RefusedError, Waits
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.waiting import RefusedError, Waits
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 SILENT_SECONDS: Final = UNCONFIRMED_SECONDS_MAX + 15
 """A primary that is cut off from everybody has stopped itself by then, with all its timeouts."""

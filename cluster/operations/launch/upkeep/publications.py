@@ -11,21 +11,27 @@ from typing import Final
 
 from msgspec import Struct, structs
 
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Proposal, Publication, decode, encode, is_signed
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.upkeep import delivery
-from quorumbook.cluster.launch.upkeep.delivery import Offer, SettingsBucket
-from quorumbook.cluster.launch.upkeep.reporter import PUBLISHED
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import (
+    Proposal,
+    Publication,
+    decode,
+    encode,
+    is_signed,
+)
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.upkeep import delivery
+from quorumbook.cluster.operations.launch.upkeep.delivery import Offer, SettingsBucket
+from quorumbook.cluster.operations.launch.upkeep.reporter import PUBLISHED
+from quorumbook.cluster.operations.public_file.exchange_file import (
     ExchangeFile,
     parse_exchange,
     read_exchange,
     rewritten_text,
 )
-from quorumbook.cluster.releases.quorum import Quorum, stored_quorum
+from quorumbook.cluster.operations.releases.quorum import Quorum, stored_quorum
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.text_files import read_text
 

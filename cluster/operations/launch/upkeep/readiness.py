@@ -4,10 +4,10 @@ import time
 from collections.abc import Iterator
 from typing import Final
 
-from quorumbook.cluster.launch.upkeep.delivery import statuses_of
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.upkeep.delivery import statuses_of
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.output.visible_text import visible
 from quorumbook.node.domain.groups import NEWEST_RULES
 
 _RECENT_SECONDS: Final = 300

@@ -14,7 +14,7 @@ from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 import msgspec
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.service.metric_tables import gauges
+from quorumbook.cluster.runtime.service.metric_tables import gauges
 
 STATUS: Final = "status.json"
 SETTINGS: Final = "settings.json"

@@ -9,44 +9,48 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.deploy.programs import NODE, WEB
-from quorumbook.cluster.launch import kept_secrets, messages
-from quorumbook.cluster.launch.databases import existing, replication
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE
-from quorumbook.cluster.launch.signed_settings import Settings, SignedSettings, version_of
-from quorumbook.cluster.launch.system import proxy, roles
-from quorumbook.cluster.launch.system import settings as system
-from quorumbook.cluster.launch.system.units import (
+from quorumbook.cluster.operations.deploy.programs import NODE, WEB
+from quorumbook.cluster.operations.launch import kept_secrets, messages
+from quorumbook.cluster.operations.launch.databases import existing, replication
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE
+from quorumbook.cluster.operations.launch.signed_settings import (
+    Settings,
+    SignedSettings,
+    version_of,
+)
+from quorumbook.cluster.operations.launch.system import proxy, roles
+from quorumbook.cluster.operations.launch.system import settings as system
+from quorumbook.cluster.operations.launch.system.units import (
     HAS_SERVED,
     POSTGRESQL,
     program_states,
     server_states,
 )
-from quorumbook.cluster.launch.upkeep import configuring, delivery, publications
-from quorumbook.cluster.launch.upkeep.loading_mark import read_loading
-from quorumbook.cluster.launch.upkeep.reporter import STATUS, Status, read_status
-from quorumbook.cluster.launch.upkeep.watching import with_primary
-from quorumbook.cluster.local import spare_certificates
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.folder_lock import locked
-from quorumbook.cluster.machines.database_roles import with_password
-from quorumbook.cluster.machines.server_settings import connections_for
-from quorumbook.cluster.machines.units import REPORTER, WATCH, unit_name
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.launch.upkeep import configuring, delivery, publications
+from quorumbook.cluster.operations.launch.upkeep.loading_mark import read_loading
+from quorumbook.cluster.operations.launch.upkeep.reporter import STATUS, Status, read_status
+from quorumbook.cluster.operations.launch.upkeep.watching import with_primary
+from quorumbook.cluster.operations.machines.database_roles import with_password
+from quorumbook.cluster.operations.machines.server_settings import connections_for
+from quorumbook.cluster.operations.machines.units import REPORTER, WATCH, unit_name
+from quorumbook.cluster.operations.public_file.exchange_file import (
     ExchangeFile,
     merged_text,
     read_exchange,
     with_settings,
 )
-from quorumbook.cluster.public_file.named_files import mistakes_in_files
-from quorumbook.cluster.releases import quorum
+from quorumbook.cluster.operations.public_file.named_files import mistakes_in_files
+from quorumbook.cluster.operations.releases import quorum
+from quorumbook.cluster.operations.releases.services import has_systemd, numbers_of
+from quorumbook.cluster.operations.releases.turns import Turns
+from quorumbook.cluster.operations.releases.upgrading import is_unfinished
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.services import has_systemd, numbers_of
-from quorumbook.cluster.releases.turns import Turns
-from quorumbook.cluster.releases.upgrading import is_unfinished
+from quorumbook.cluster.runtime.local import spare_certificates
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.config import ConfigError
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.loading import read
@@ -322,7 +326,7 @@ class _Sync:
             if self._file.hosts.standby:  # The other server may set another value meanwhile.
                 self._note(keep_unfilled_orders_days=-1)
         elif days != self._status.keep_unfilled_orders_days:
-            from quorumbook.cluster.history.expiry import set_expiry
+            from quorumbook.cluster.services.history.expiry import set_expiry
 
             with closing(open_database(self._machine.database(), create=False)) as database:
                 if read_loading(database):  # The load sets it at its end.

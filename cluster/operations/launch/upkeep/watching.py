@@ -16,12 +16,12 @@ from typing import Final
 import msgspec
 import structlog
 
-from quorumbook.cluster.launch.databases.replication import Pair, State
-from quorumbook.cluster.launch.upkeep import delivery
-from quorumbook.cluster.launch.upkeep.reporter import DATABASE, DatabaseStatus, Role
-from quorumbook.cluster.machines.local_server import Timeline
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.launch.databases.replication import Pair, State
+from quorumbook.cluster.operations.launch.upkeep import delivery
+from quorumbook.cluster.operations.launch.upkeep.reporter import DATABASE, DatabaseStatus, Role
+from quorumbook.cluster.operations.machines.local_server import Timeline
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.config.durable_files import write_whole
 
 UNCONFIRMED_SECONDS_MAX: Final = 15

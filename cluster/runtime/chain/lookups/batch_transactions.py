@@ -4,10 +4,10 @@ import re
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.relaying import contract_call
-from quorumbook.cluster.chain.steps import Call, Steps, result_of
-from quorumbook.cluster.chain.vault_chain import ROOT_VERSION
-from quorumbook.cluster.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.relaying import contract_call
+from quorumbook.cluster.runtime.chain.steps import Call, Steps, result_of
+from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
 from quorumbook.contracts.addresses import checksummed
 
 HASH: Final = re.compile("0x[0-9a-f]{64}")

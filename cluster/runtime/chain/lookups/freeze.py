@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps, result_of
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.steps import Steps, result_of
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 from quorumbook.config.chain_providers import company, provider_urls
 from quorumbook.contracts.devchain.accounts import DEVELOPMENT_CHAINS
 

@@ -5,12 +5,12 @@ from typing import Any, Final
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.chain.rpc_nodes import RpcNodes, View, call, output_of
-from quorumbook.cluster.chain.steps import Steps
-from quorumbook.cluster.chain.vault_chain import Depth, Entry
-from quorumbook.cluster.chain.vault_history import VaultHistory
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.watched_chain import InboxHash
+from quorumbook.cluster.runtime.chain.rpc_nodes import RpcNodes, View, call, output_of
+from quorumbook.cluster.runtime.chain.steps import Steps
+from quorumbook.cluster.runtime.chain.vault_chain import Depth, Entry
+from quorumbook.cluster.runtime.chain.vault_history import VaultHistory
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.watched_chain import InboxHash
 
 FAST_BLOCKS: Final = 20
 """A fast deposit is credited when so many blocks follow it: five seconds on Arbitrum."""

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from web3 import Web3
 
-from quorumbook.cluster.chain.steps import Steps, result_of, run
+from quorumbook.cluster.runtime.chain.steps import Steps, result_of, run
 from quorumbook.config.chain_providers import independent, provider_name
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider

@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.sending.transactions import Transaction
-from quorumbook.cluster.chain.vault_chain import ChainError, GasTooExpensiveError
+from quorumbook.cluster.runtime.chain.sending.transactions import Transaction
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, GasTooExpensiveError
 from quorumbook.contracts.gas_price import GasPrice, usual_offer
 
 Reserve = Callable[[Mapping[int, int]], int]

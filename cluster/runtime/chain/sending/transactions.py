@@ -5,8 +5,8 @@ from typing import Any, Final, NamedTuple
 
 from eth_typing import ChecksumAddress
 
-from quorumbook.cluster.chain.node_errors import explain_answer
-from quorumbook.cluster.chain.steps import Steps, number_of
+from quorumbook.cluster.runtime.chain.node_errors import explain_answer
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of
 
 _GAS_SPARE: Final = 5
 """A fifth more than the estimate: other transactions in between may change the cost."""

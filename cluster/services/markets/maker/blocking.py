@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.markets.maker.changes import Changes, Placement
+from quorumbook.cluster.services.markets.maker.changes import Changes, Placement
 from quorumbook.node.domain.terms import TimeInForce
 
 _MARGIN: Final = 500

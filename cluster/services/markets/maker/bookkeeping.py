@@ -15,9 +15,9 @@ from quorumbook.client.errors import SubscriptionRefusedError
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import OrderFilled, Redeemed
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.markets.maker.ledger import DAY_NS, Ledger, read_ledger
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.maker.ledger import DAY_NS, Ledger, read_ledger
 from quorumbook.node.domain.terms import MarketState
 
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)

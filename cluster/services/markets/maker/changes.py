@@ -7,7 +7,13 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.commands.batch import NewOrder
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.markets.maker.ladder import Curve, Grid, Step, bids, is_large_enough
+from quorumbook.cluster.services.markets.maker.ladder import (
+    Curve,
+    Grid,
+    Step,
+    bids,
+    is_large_enough,
+)
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -9,8 +9,8 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.maker.ladder import Curve, logit
-from quorumbook.cluster.markets.model import Terms
+from quorumbook.cluster.services.markets.maker.ladder import Curve, logit
+from quorumbook.cluster.services.markets.model import Terms
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _SHARE_MIN: Final = 0.001

@@ -5,13 +5,13 @@ import math
 import time
 from typing import Final
 
-from quorumbook.cluster.markets.maker.prices import Outlook, Prices, logarithm
-from quorumbook.cluster.markets.maker.streams import PriceStream
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.resolvers.late_values import LateValues
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import JsonAddress, Simulated, Source
+from quorumbook.cluster.services.markets.maker.prices import Outlook, Prices, logarithm
+from quorumbook.cluster.services.markets.maker.streams import PriceStream
+from quorumbook.cluster.services.markets.model import Rule
+from quorumbook.cluster.services.markets.resolvers.late_values import LateValues
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import JsonAddress, Simulated, Source
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _FAILURES: Final = (NotYetError, SourceFailedError, ValueError)

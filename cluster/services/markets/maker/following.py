@@ -15,21 +15,21 @@ from typing import Final
 import structlog
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
-from quorumbook.cluster.markets.maker.changes import Changes
-from quorumbook.cluster.markets.maker.feeds import Feed
-from quorumbook.cluster.markets.maker.ladder import Grid
-from quorumbook.cluster.markets.maker.match_following import MatchMarket
-from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
-from quorumbook.cluster.markets.maker.prices import chance, step_for
-from quorumbook.cluster.markets.maker.quoting import Outcome, Quoter
-from quorumbook.cluster.markets.maker.spreads import Situation, spread_changes
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import Source, source_in_use
-from quorumbook.cluster.venue.live_orders import live_orders
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
+from quorumbook.cluster.services.markets.maker.changes import Changes
+from quorumbook.cluster.services.markets.maker.feeds import Feed
+from quorumbook.cluster.services.markets.maker.ladder import Grid
+from quorumbook.cluster.services.markets.maker.prices import chance, step_for
+from quorumbook.cluster.services.markets.maker.quoting import Outcome, Quoter
+from quorumbook.cluster.services.markets.maker.spreads import Situation, spread_changes
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.model import Rule
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import Source, source_in_use
+from quorumbook.cluster.services.markets.sports.match_following import MatchMarket
+from quorumbook.cluster.services.markets.sports.odds_feed import OddsFeed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS

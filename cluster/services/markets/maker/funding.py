@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS, EventPlan, MarketPlan
-from quorumbook.cluster.markets.series import Series
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import HOUR_NS, EventPlan, MarketPlan
+from quorumbook.cluster.services.markets.series import Series
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 NO_ACCOUNT: Final = "there is no account yet"
 """How the health of a maker begins until its first deposit."""

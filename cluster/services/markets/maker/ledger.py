@@ -10,8 +10,8 @@ import msgspec
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import FeeReceived, OrderFilled
-from quorumbook.cluster.markets.model import HOUR_NS
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.model import HOUR_NS
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.maker.odds_board import FairValue, OddsBoard
-from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue, OddsBoard
+from quorumbook.cluster.services.markets.sports.pairing import APART_MAX_NS, plain_name
 from quorumbook.node.domain.units import PRICE_SCALE
 
 

@@ -15,20 +15,20 @@ from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.errors import LoginRefusedError
 from quorumbook.client.event_types.private_events import Deposited, OrderClosed, OrderFilled
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
-from quorumbook.cluster.markets.maker.following import Follower
-from quorumbook.cluster.markets.maker.house.status import HouseStatus
-from quorumbook.cluster.markets.maker.leg_values import LegValues
-from quorumbook.cluster.markets.maker.match_starts import MatchStarts
-from quorumbook.cluster.markets.maker.memory import Memory
-from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
-from quorumbook.cluster.markets.maker.quoting import Group, Outcome, Quoter
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.service.steps import watched_step
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
+from quorumbook.cluster.services.markets.maker.following import Follower
+from quorumbook.cluster.services.markets.maker.house.status import HouseStatus
+from quorumbook.cluster.services.markets.maker.leg_values import LegValues
+from quorumbook.cluster.services.markets.maker.memory import Memory
+from quorumbook.cluster.services.markets.maker.quoting import Group, Outcome, Quoter
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain_urls
+from quorumbook.cluster.services.markets.sports.match_starts import MatchStarts
+from quorumbook.cluster.services.markets.sports.odds_feed import OddsFeed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import CloseReason
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

@@ -14,9 +14,9 @@ import msgspec
 
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.markets.maker.curves import Basis
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.maker.curves import Basis
 from quorumbook.node.domain.terms import MarketState
 
 FAIR_VALUE: Final = Basis(0, 0)

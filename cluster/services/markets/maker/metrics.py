@@ -6,8 +6,8 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
 from quorumbook.node.domain.codes import Code
 
 PREFIX: Final = "quorumbook_maker"

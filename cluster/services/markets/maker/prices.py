@@ -9,7 +9,7 @@ from decimal import Decimal
 from statistics import NormalDist
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.model import Rule
+from quorumbook.cluster.services.markets.model import Rule
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 STEPS: Final = 120

@@ -19,21 +19,21 @@ from quorumbook.client import Client, ClientError, RejectedError, Reply
 from quorumbook.client.commands.batch import NewOrder, run_all
 from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import MarketRecord, OrderRecord, PositionRecord
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.maker.blocking import behind, outbid_orders
-from quorumbook.cluster.markets.maker.changes import Changes, Placement, Wanted, changes
-from quorumbook.cluster.markets.maker.curves import (
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.maker.blocking import behind, outbid_orders
+from quorumbook.cluster.services.markets.maker.changes import Changes, Placement, Wanted, changes
+from quorumbook.cluster.services.markets.maker.curves import (
     Basis,
     exclusive_bases,
     exclusive_curves,
     single_basis,
     single_curve,
 )
-from quorumbook.cluster.markets.maker.ladder import Curve, Grid
-from quorumbook.cluster.markets.maker.match_starts import MatchStarts
-from quorumbook.cluster.markets.maker.memory import Memory
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from quorumbook.cluster.markets.model import Terms
+from quorumbook.cluster.services.markets.maker.ladder import Curve, Grid
+from quorumbook.cluster.services.markets.maker.memory import Memory
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.model import Terms
+from quorumbook.cluster.services.markets.sports.match_starts import MatchStarts
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Intent, MarketState

@@ -12,16 +12,16 @@ from quorumbook.client import Client, ClientError
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.wallet import KeyRegistry, Wallet
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import NO_ACCOUNT, cash_needed
-from quorumbook.cluster.markets.maker.house.house import House
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.maker.wallet import MakerKeys
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.markets.resolvers.sources import check_readable
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.funding import NO_ACCOUNT, cash_needed
+from quorumbook.cluster.services.markets.maker.house.house import House
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.maker.wallet import MakerKeys
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.resolvers.sources import check_readable
 from quorumbook.node.domain.codes import Code
 
 RETRY_SECONDS: Final = 5.0

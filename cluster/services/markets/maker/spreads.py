@@ -15,11 +15,16 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.commands.batch import NewOrder
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.markets.maker.changes import Changes, Placement
-from quorumbook.cluster.markets.maker.ladder import Grid, before_fee, is_large_enough, with_fee
-from quorumbook.cluster.markets.maker.ledger import Holding
-from quorumbook.cluster.markets.maker.prices import Outlook, chance
-from quorumbook.cluster.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.maker.changes import Changes, Placement
+from quorumbook.cluster.services.markets.maker.ladder import (
+    Grid,
+    before_fee,
+    is_large_enough,
+    with_fee,
+)
+from quorumbook.cluster.services.markets.maker.ledger import Holding
+from quorumbook.cluster.services.markets.maker.prices import Outlook, chance
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 from quorumbook.node.domain.units import PRICE_SCALE

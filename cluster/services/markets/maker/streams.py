@@ -6,16 +6,16 @@ from contextlib import aclosing
 from datetime import datetime
 from typing import Final
 
-from quorumbook.cluster.markets.maker.prices import logarithm
-from quorumbook.cluster.markets.resolvers.json_address import with_secrets
-from quorumbook.cluster.markets.resolvers.json_fields import (
+from quorumbook.cluster.services.markets.maker.prices import logarithm
+from quorumbook.cluster.services.markets.resolvers.json_address import with_secrets
+from quorumbook.cluster.services.markets.resolvers.json_fields import (
     number_at,
     read_document,
     text_at,
     time_in,
 )
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.source import Stream
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.source import Stream
 from quorumbook.config.outgoing.asynchronous import listen
 from quorumbook.config.outgoing.messages import Request, RequestError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS

@@ -4,19 +4,19 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.matches.fixture import Status
-from quorumbook.cluster.markets.model import HOUR_NS, Match, Rule
-from quorumbook.cluster.markets.resolvers.findings import Finding
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.model import HOUR_NS, Match, Rule
+from quorumbook.cluster.services.markets.resolvers.findings import Finding
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
     NoAnswerError,
     NotYetError,
     Reading,
 )
-from quorumbook.cluster.markets.safeguards import HALF
-from quorumbook.cluster.markets.source import JsonAddress, source_in_use
+from quorumbook.cluster.services.markets.safeguards import HALF
+from quorumbook.cluster.services.markets.source import JsonAddress, source_in_use
+from quorumbook.cluster.services.markets.sports.fixture import Status
 from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

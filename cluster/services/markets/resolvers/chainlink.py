@@ -12,16 +12,16 @@ from decimal import Decimal
 from typing import Any, Final, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.output.times import chain_time
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
     NotYetError,
     Reading,
     UnresolvableError,
 )
-from quorumbook.cluster.markets.source import Chainlink
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.services.markets.source import Chainlink
 from quorumbook.config.chain_providers import company, must_agree, provider_urls
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.providers.provider_list import ProviderList

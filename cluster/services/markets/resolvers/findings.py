@@ -4,18 +4,22 @@ import json
 from decimal import Decimal
 from typing import NamedTuple
 
-from quorumbook.cluster.markets.matches.payouts import Payout
-from quorumbook.cluster.markets.model import Rule, evidence_hash
-from quorumbook.cluster.markets.resolvers.reading import ContradictionError, Reading, number_text
-from quorumbook.cluster.markets.safeguards import HALF, pays_half_if_unmoved
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.model import Rule, evidence_hash
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    ContradictionError,
+    Reading,
+    number_text,
+)
+from quorumbook.cluster.services.markets.safeguards import HALF, pays_half_if_unmoved
+from quorumbook.cluster.services.markets.source import (
     JsonAddress,
     Simulated,
     parse_source,
     repair_text,
     source_in_use,
 )
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.services.markets.sports.payouts import Payout
 from quorumbook.node.domain.units import PRICE_SCALE
 
 

@@ -11,9 +11,9 @@ from http import HTTPStatus
 from typing import Final
 from urllib.parse import quote, urlsplit
 
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.json_fields import read_document, read_value
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document, read_value
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     MissingSecretError,
     NoAccessError,
@@ -22,9 +22,9 @@ from quorumbook.cluster.markets.resolvers.reading import (
     Reading,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.resolvers.user_agent import user_agent
-from quorumbook.cluster.markets.secret_addresses import VARIABLE, public
-from quorumbook.cluster.markets.source import JsonAddress, with_time
+from quorumbook.cluster.services.markets.resolvers.user_agent import user_agent
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE, public
+from quorumbook.cluster.services.markets.source import JsonAddress, with_time
 from quorumbook.config.outgoing.asynchronous import fetch
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry
 from quorumbook.config.outgoing.retries import retry_after_s

@@ -11,13 +11,13 @@ from typing import Final
 
 import orjson
 
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.source import JsonAddress, with_time
+from quorumbook.cluster.services.markets.source import JsonAddress, with_time
 
 FINAL_WORDS: Final = frozenset(
     {

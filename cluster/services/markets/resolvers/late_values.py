@@ -3,9 +3,9 @@
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import JsonAddress, Source
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import JsonAddress, Source
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _LAGS: Final = (0, 1, 2, 3, 5, 8, 15, 30, 60, 120)

@@ -12,15 +12,19 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.catalogue.live_prices import LivePrice, read_live_prices, write_live_price
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.resolvers.cases import Case
-from quorumbook.cluster.markets.resolvers.late_values import LateValues
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, number_text
-from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, live_price_ns
-from quorumbook.cluster.markets.series import Series
-from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, source_in_use
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.runtime.catalogue.live_prices import (
+    LivePrice,
+    read_live_prices,
+    write_live_price,
+)
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.resolvers.cases import Case
+from quorumbook.cluster.services.markets.resolvers.late_values import LateValues
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, number_text
+from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain_urls, live_price_ns
+from quorumbook.cluster.services.markets.series import Series
+from quorumbook.cluster.services.markets.source import Chainlink, Simulated, Source, source_in_use
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _CHAINLINK_NS: Final = 10 * SECOND_NS

@@ -7,9 +7,9 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.markets.resolvers.cases import Case
-from quorumbook.cluster.markets.resolvers.resolver import ResolverStatus
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.markets.resolvers.cases import Case
+from quorumbook.cluster.services.markets.resolvers.resolver import ResolverStatus
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 PREFIX: Final = "quorumbook_resolver"

@@ -8,9 +8,9 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.observations import Observations
-from quorumbook.cluster.markets.resolvers.findings import Finding
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.observations import Observations
+from quorumbook.cluster.services.markets.resolvers.findings import Finding
 
 RETRY_SECONDS: Final = 5.0
 _WAITING_MAX: Final = 10_000

@@ -14,19 +14,23 @@ from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.edited_rules import check_catalogue, refuse_edited_rules, sold_rule
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import MarketsFileError, evidence_hash
-from quorumbook.cluster.markets.resolvers.cases import Case as Case  # noqa: PLC0414 - a released name
-from quorumbook.cluster.markets.resolvers.findings import (
+from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.edited_rules import (
+    check_catalogue,
+    refuse_edited_rules,
+    sold_rule,
+)
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import MarketsFileError, evidence_hash
+from quorumbook.cluster.services.markets.resolvers.cases import Case as Case  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.markets.resolvers.findings import (
     Finding,
     agreed_result,
     find_result,
     no_result,
 )
-from quorumbook.cluster.markets.resolvers.match_results import MatchResults
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.resolvers.reading import (
     ContradictionError,
     NoAccessError,
     NoAnswerError,
@@ -36,24 +40,24 @@ from quorumbook.cluster.markets.resolvers.reading import (
     UnresolvableError,
     number_text,
 )
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.resolvers.trials import Trials
-from quorumbook.cluster.markets.resolvers.verdicts import (
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.trials import Trials
+from quorumbook.cluster.services.markets.resolvers.verdicts import (
     Verdict,
     next_command,
     verdict_of,
     vouches_for,
 )
-from quorumbook.cluster.markets.safeguards import span_words
-from quorumbook.cluster.markets.second_source import second_rule
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.services.markets.safeguards import span_words
+from quorumbook.cluster.services.markets.second_source import second_rule
+from quorumbook.cluster.services.markets.source import (
     is_simulated,
     repair_text,
     require_test_money,
     source_in_use,
 )
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.service.steps import watched_step
+from quorumbook.cluster.services.markets.sports.match_results import MatchResults
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState, ResolutionStage

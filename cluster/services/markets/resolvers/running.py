@@ -4,16 +4,20 @@ import asyncio
 
 from quorumbook.client import Client
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.observations import Observations
-from quorumbook.cluster.markets.resolvers.live_prices import show_live_prices
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
-from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
-from quorumbook.cluster.markets.resolvers.resolver import Resolver
-from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls, check_readable
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.service.source import Source
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.runtime.service.source import Source
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.observations import Observations
+from quorumbook.cluster.services.markets.resolvers.live_prices import show_live_prices
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.services.markets.resolvers.publishing import CataloguePublisher
+from quorumbook.cluster.services.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.services.markets.resolvers.sources import (
+    Sources,
+    chain_urls,
+    check_readable,
+)
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 
 
 async def run_resolver(

@@ -6,7 +6,7 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.cluster.markets.source import Simulated
+from quorumbook.cluster.services.markets.source import Simulated
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _WAVES: Final = 21

@@ -13,27 +13,27 @@ from importlib.util import find_spec
 from typing import TYPE_CHECKING, Final
 from urllib.parse import urlsplit
 
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.reading import Reading
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.second_source import second_table
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.runtime.parsing.written_durations import written_duration
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.reading import Reading
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.second_source import second_table
+from quorumbook.cluster.services.markets.source import (
     Chainlink,
     JsonAddress,
     Simulated,
     Source,
     is_simulated,
 )
-from quorumbook.cluster.parsing.written_durations import written_duration
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
 from quorumbook.config.chain_providers import ADVISED, company
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
-    from quorumbook.cluster.markets.resolvers.json_address import JsonReader
+    from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
+    from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
 
 CHAINS_VARIABLE: Final = "QUORUMBOOK_CHAINS"
 _AT_ONCE: Final = 4
@@ -195,12 +195,12 @@ class Sources:
 
     @cached_property
     def _chainlink(self) -> "ChainlinkReader":
-        from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
+        from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
 
         return ChainlinkReader(self._chains)
 
     @cached_property
     def _json(self) -> "JsonReader":
-        from quorumbook.cluster.markets.resolvers.json_address import JsonReader
+        from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
 
         return JsonReader()

@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable
 from importlib.util import find_spec
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan, MarketsFileError, Rule
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketPlan, MarketsFileError, Rule
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     MissingSecretError,
     NoAccessError,
@@ -16,9 +16,13 @@ from quorumbook.cluster.markets.resolvers.reading import (
     SourceFailedError,
     UnresolvableError,
 )
-from quorumbook.cluster.markets.resolvers.sources import CHAINS_VARIABLE, Sources, chain_urls
-from quorumbook.cluster.markets.second_source import second_rule
-from quorumbook.cluster.markets.source import Chainlink, Simulated, Source, source_in_use
+from quorumbook.cluster.services.markets.resolvers.sources import (
+    CHAINS_VARIABLE,
+    Sources,
+    chain_urls,
+)
+from quorumbook.cluster.services.markets.second_source import second_rule
+from quorumbook.cluster.services.markets.source import Chainlink, Simulated, Source, source_in_use
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _DAY_NS: Final = 24 * HOUR_NS

@@ -8,7 +8,7 @@ from importlib.metadata import version
 from typing import Final
 from urllib.parse import urlsplit
 
-from quorumbook.cluster.output.version import installed_version
+from quorumbook.cluster.runtime.output.version import installed_version
 
 SITE_VARIABLE: Final = "QUORUMBOOK_URL"
 _LOCAL: Final = ("localhost", "127.", "::1")

@@ -7,7 +7,7 @@ it is needed when the source itself was wrong, and then all resolvers are.
 from enum import Enum, auto
 
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.markets.resolvers.cases import Case
+from quorumbook.cluster.services.markets.resolvers.cases import Case
 from quorumbook.node.domain.terms import ResolutionStage
 
 

@@ -1,1 +1,1 @@
-"""What a `[[matches]]` table says, and the markets that it gives for each match."""
+"""Matches: reads their providers, and lists, quotes and resolves their markets."""

@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 from typing import Final
 from urllib.parse import quote
 
-from quorumbook.cluster.markets.model import HOUR_NS
-from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 DAY_NS: Final = 24 * HOUR_NS

@@ -6,7 +6,7 @@ For example, MLB shows a game as postponed on its first date, and with its resul
 from collections import defaultdict
 from collections.abc import Iterable
 
-from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, HOME, Fixture, Status
 
 
 def by_id(entries: Iterable[Fixture], provider: str) -> dict[str, Fixture]:

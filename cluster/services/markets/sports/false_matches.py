@@ -12,10 +12,10 @@ import orjson
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number, rules_hash
-from quorumbook.cluster.catalogue.tables import Kind, Subjects
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.listing import event_key, market_key
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.listing import event_key, market_key
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 
 
 async def falsehood(client: Client, listed: Listed) -> str:

@@ -4,7 +4,17 @@ import re
 from contextlib import suppress
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import (
+from quorumbook.cluster.services.markets.resolvers.json_fields import (
+    field_at,
+    require_status,
+    text_at,
+    text_if_any,
+)
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    ContradictionError,
+    SourceFailedError,
+)
+from quorumbook.cluster.services.markets.sports.fixture import (
     AWAY,
     HOME,
     ID_PATTERN,
@@ -12,23 +22,13 @@ from quorumbook.cluster.markets.matches.fixture import (
     Status,
     Team,
 )
-from quorumbook.cluster.markets.matches.provider import ODDS, Provider
-from quorumbook.cluster.markets.resolvers.json_fields import (
-    field_at,
-    require_status,
-    text_at,
-    text_if_any,
-)
-from quorumbook.cluster.markets.resolvers.list_entries import (
+from quorumbook.cluster.services.markets.sports.list_entries import (
     time_at,
     wanted_entries,
     with_teams,
 )
-from quorumbook.cluster.markets.resolvers.reading import (
-    ContradictionError,
-    SourceFailedError,
-)
-from quorumbook.cluster.markets.resolvers.result_fields import may_go_on, read_result
+from quorumbook.cluster.services.markets.sports.provider import ODDS, Provider
+from quorumbook.cluster.services.markets.sports.result_fields import may_go_on, read_result
 
 NO_ID: Final = "?"
 _NOT_KNOWN: Final = re.compile(r"|tb[acd]|to be \w+|(?:winner|loser) (?:of |match |\w{0,2}\d).*")

@@ -5,16 +5,16 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Final
 
-from quorumbook.cluster.markets.matches.addresses import DAY_NS, urls_around
-from quorumbook.cluster.markets.matches.duplicates import by_id
-from quorumbook.cluster.markets.matches.fixture import Fixture
-from quorumbook.cluster.markets.matches.provider import Provider
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS
-from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
-from quorumbook.cluster.markets.resolvers.list_entries import pages_of
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.addresses import DAY_NS, urls_around
+from quorumbook.cluster.services.markets.sports.duplicates import by_id
+from quorumbook.cluster.services.markets.sports.fixture import Fixture
+from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.cluster.services.markets.sports.list_entries import pages_of
+from quorumbook.cluster.services.markets.sports.provider import Provider
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 IDS_AT_ONCE: Final = 50
 _POLLS_AFTER_A_MISS: Final = 20

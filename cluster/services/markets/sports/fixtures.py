@@ -6,20 +6,20 @@ from collections.abc import Iterable
 from contextlib import AsyncExitStack
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import Fixture
-from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import EventPlan
-from quorumbook.cluster.markets.resolvers.fixture_requests import (
+from quorumbook.cluster.services.markets.model import EventPlan
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.fixture import Fixture
+from quorumbook.cluster.services.markets.sports.fixture_requests import (
     IDS_AT_ONCE,
     PastDays,
     coming_fixtures,
     fixtures_around,
     fixtures_by_id,
 )
-from quorumbook.cluster.markets.resolvers.payout_trials import PayoutTrials
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.pairing import counterpart, not_paired
+from quorumbook.cluster.services.markets.sports.payout_trials import PayoutTrials
+from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _GATHER_SECONDS: Final = 0.5

@@ -7,8 +7,8 @@ extra time, and may name the wrong `duration`. After a shoot-out, only `regularT
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME
-from quorumbook.cluster.markets.resolvers.reading import ContradictionError
+from quorumbook.cluster.services.markets.resolvers.reading import ContradictionError
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME
 
 _WINNERS: Final = {"HOME_TEAM": HOME, "AWAY_TEAM": AWAY, "DRAW": DRAW}
 _SHOWN_MAX: Final = 20

@@ -2,11 +2,11 @@
 
 from collections.abc import Collection
 
-from quorumbook.cluster.markets.maker.odds_lines import Line, fetch_lines
-from quorumbook.cluster.markets.matches.odds_source import OddsSource
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.odds_lines import Line, fetch_lines
+from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
 
 
 class LeagueOdds:

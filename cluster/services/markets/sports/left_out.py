@@ -6,7 +6,7 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 
 _ALERT_SECONDS: Final = 600.0
 _log = structlog.get_logger()

@@ -6,11 +6,19 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Final
 
-from quorumbook.cluster.markets.matches.provider import Provider
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, text_if_any, time_in
-from quorumbook.cluster.markets.resolvers.reading import BrokenSourceError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.json_fields import (
+    field_at,
+    text_at,
+    text_if_any,
+    time_in,
+)
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    BrokenSourceError,
+    SourceFailedError,
+)
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.provider import Provider
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _PAGES_MAX: Final = 20

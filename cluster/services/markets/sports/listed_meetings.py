@@ -4,11 +4,11 @@ from typing import Final
 
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.markets.matches.addresses import DAY_NS
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.sports.addresses import DAY_NS
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 _PAGE: Final = 100
 

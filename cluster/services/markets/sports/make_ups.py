@@ -10,11 +10,11 @@ from contextlib import suppress
 from datetime import UTC, date, datetime
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.addresses import DAY_NS
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.stale_answers import is_overdue
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS, Match
+from quorumbook.cluster.services.markets.model import HOUR_NS, Match
+from quorumbook.cluster.services.markets.sports.addresses import DAY_NS
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.stale_answers import is_overdue
+from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _MONTHS: Final = "jan feb mar apr may jun jul aug sep oct nov dec".split()  # noqa: SIM905 - shorter

@@ -7,18 +7,18 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.false_matches import falsehood
-from quorumbook.cluster.markets.maker.bookkeeping import Bookkeeper
-from quorumbook.cluster.markets.maker.changes import Changes
-from quorumbook.cluster.markets.maker.ladder import Grid
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.maker.odds_feed import OddsFeed
-from quorumbook.cluster.markets.maker.odds_quotes import odds_changes
-from quorumbook.cluster.markets.maker.quoting import Outcome, Quoter
-from quorumbook.cluster.markets.maker.spreads import Stake
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from quorumbook.cluster.venue.live_orders import live_orders
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
+from quorumbook.cluster.services.markets.maker.changes import Changes
+from quorumbook.cluster.services.markets.maker.ladder import Grid
+from quorumbook.cluster.services.markets.maker.quoting import Outcome, Quoter
+from quorumbook.cluster.services.markets.maker.spreads import Stake
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
+from quorumbook.cluster.services.markets.sports.odds_feed import OddsFeed
+from quorumbook.cluster.services.markets.sports.odds_quotes import odds_changes
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 

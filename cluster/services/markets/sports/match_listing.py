@@ -10,25 +10,25 @@ import structlog
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.catalogue.tables import Kind, Subjects
-from quorumbook.cluster.catalogue.team_names import names_digest
-from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.changed_markets import changed_terms, shorter_delay
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.false_matches import falsehood
-from quorumbook.cluster.markets.importing import check_terms
-from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.left_out import LeftOut
-from quorumbook.cluster.markets.matches.payouts import is_without_result
-from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.matches.table import LISTINGS_MAX, Matches
-from quorumbook.cluster.markets.model import EventPlan
-from quorumbook.cluster.markets.resolvers.reading import NotYetError
-from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
+from quorumbook.cluster.runtime.catalogue.team_names import names_digest
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets import listing as steps
+from quorumbook.cluster.services.markets.changed_markets import changed_terms, shorter_delay
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.importing import check_terms
+from quorumbook.cluster.services.markets.listing import Listing
+from quorumbook.cluster.services.markets.model import EventPlan
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.left_out import LeftOut
+from quorumbook.cluster.services.markets.sports.payouts import is_without_result
+from quorumbook.cluster.services.markets.sports.second_provider import SecondProvider
+from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from quorumbook.cluster.services.markets.sports.table import LISTINGS_MAX, Matches
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.terms import MarketState
 
 SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)

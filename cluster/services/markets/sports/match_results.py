@@ -9,30 +9,34 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.false_matches import falsehood, has_planned_rules, listed_rules
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.make_ups import may_be_replaced, replacement
-from quorumbook.cluster.markets.matches.payouts import Payout, payout, without_result
-from quorumbook.cluster.markets.matches.stale_answers import REPEATS, is_overdue
-from quorumbook.cluster.markets.matches.table import last_reading_ns
-from quorumbook.cluster.markets.model import HOUR_NS, MarketsFileError, Match, Rule
-from quorumbook.cluster.markets.resolvers.cases import Case
-from quorumbook.cluster.markets.resolvers.findings import Finding, match_finding
-from quorumbook.cluster.markets.resolvers.fixtures import FixtureRounds
-from quorumbook.cluster.markets.resolvers.listed_meetings import listed_meetings
-from quorumbook.cluster.markets.resolvers.past_lists import PastLists
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketsFileError, Match, Rule
+from quorumbook.cluster.services.markets.resolvers.cases import Case
+from quorumbook.cluster.services.markets.resolvers.findings import Finding, match_finding
+from quorumbook.cluster.services.markets.resolvers.reading import (
     ContradictionError,
     NoAccessError,
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.false_matches import (
+    falsehood,
+    has_planned_rules,
+    listed_rules,
+)
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixtures import FixtureRounds
+from quorumbook.cluster.services.markets.sports.listed_meetings import listed_meetings
+from quorumbook.cluster.services.markets.sports.make_ups import may_be_replaced, replacement
+from quorumbook.cluster.services.markets.sports.past_lists import PastLists
+from quorumbook.cluster.services.markets.sports.payouts import Payout, payout, without_result
+from quorumbook.cluster.services.markets.sports.second_provider import SecondProvider
+from quorumbook.cluster.services.markets.sports.stale_answers import REPEATS, is_overdue
+from quorumbook.cluster.services.markets.sports.table import last_reading_ns
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.terms import ResolutionStage
 
 _LONGEST_MATCH_NS: Final = 6 * HOUR_NS

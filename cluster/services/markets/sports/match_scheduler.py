@@ -15,42 +15,42 @@ import structlog
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.tables import Kind, Subjects, own_entry, write_entry
-from quorumbook.cluster.markets import listing as steps
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.false_matches import has_planned_rules, listed_rules
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.listing import Listing
-from quorumbook.cluster.markets.match_listing import (
-    CLOSED_EARLY,
-    SETTLED,
-    MatchLister,
-    as_described,
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry, write_entry
+from quorumbook.cluster.runtime.output.error_hints import advised
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets import listing as steps
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.listing import Listing
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.false_matches import has_planned_rules, listed_rules
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_requests import (
+    PastDays,
+    coming_fixtures,
+    fixtures_by_id,
 )
-from quorumbook.cluster.markets.match_scores import MatchScores
-from quorumbook.cluster.markets.match_times import follow_match
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.left_out import LeftOut, why_not_coming
-from quorumbook.cluster.markets.matches.make_ups import (
+from quorumbook.cluster.services.markets.sports.left_out import LeftOut, why_not_coming
+from quorumbook.cluster.services.markets.sports.make_ups import (
     Replacement,
     SeparateGames,
     may_be_replaced,
     replacement,
 )
-from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.markets.resolvers.fixture_requests import (
-    PastDays,
-    coming_fixtures,
-    fixtures_by_id,
+from quorumbook.cluster.services.markets.sports.match_listing import (
+    CLOSED_EARLY,
+    SETTLED,
+    MatchLister,
+    as_described,
 )
-from quorumbook.cluster.markets.resolvers.payout_trials import PayoutTrials
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.error_hints import advised
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.sports.match_scores import MatchScores
+from quorumbook.cluster.services.markets.sports.match_times import follow_match
+from quorumbook.cluster.services.markets.sports.payout_trials import PayoutTrials
+from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from quorumbook.cluster.services.markets.sports.table import Matches
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

@@ -7,10 +7,10 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.live_scores import LiveScore, ScoreStatus, write_scores
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.runtime.catalogue.live_scores import LiveScore, ScoreStatus, write_scores
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _STATUSES: Final[dict[Status, ScoreStatus]] = {

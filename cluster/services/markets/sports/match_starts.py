@@ -12,14 +12,14 @@ from typing import Final
 import structlog
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.false_matches import falsehood
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
+from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _POLLS_MISSED_MAX: Final = 5

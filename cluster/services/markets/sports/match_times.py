@@ -4,8 +4,8 @@ from typing import Final
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.life_records import TimesRecord
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.model import Match
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 

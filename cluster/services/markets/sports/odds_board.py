@@ -4,13 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.maker.odds_lines import Line, Pairing, pair
-from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Fixture, Status
-from quorumbook.cluster.markets.matches.odds_rules import MAY_BE_WALKOVER
-from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.matches.table import BOTH, Matches
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.odds_lines import Line, Pairing, pair
+from quorumbook.cluster.services.markets.sports.odds_rules import MAY_BE_WALKOVER
+from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from quorumbook.cluster.services.markets.sports.table import BOTH, Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -8,17 +8,17 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.markets.maker.league_odds import LeagueOdds
-from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.maker.odds_lines import Line, Pairing
-from quorumbook.cluster.markets.maker.outside_books import OutsideBooks
-from quorumbook.cluster.markets.matches.fixture import Status
-from quorumbook.cluster.markets.matches.odds_rules import MAY_BE_WALKOVER
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.fixture import Status
+from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
+from quorumbook.cluster.services.markets.sports.league_odds import LeagueOdds
+from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.cluster.services.markets.sports.odds_lines import Line, Pairing
+from quorumbook.cluster.services.markets.sports.odds_rules import MAY_BE_WALKOVER
+from quorumbook.cluster.services.markets.sports.outside_books import OutsideBooks
+from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _FAILURES_REPORTED: Final = 2

@@ -11,28 +11,32 @@ from collections.abc import Iterable
 from typing import Final, NamedTuple
 from urllib.parse import quote
 
-from quorumbook.cluster.markets.matches.addresses import urls_around
-from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
-from quorumbook.cluster.markets.matches.odds_source import OddsSource
-from quorumbook.cluster.markets.matches.pairing import APART_MAX_NS, plain_name
-from quorumbook.cluster.markets.matches.polymarket_format import (
-    FIRST_VERSION,
-    VERSION_POINTER,
-    token_pointer,
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.json_fields import (
+    number_at,
+    text_at,
+    text_if_any,
 )
-from quorumbook.cluster.markets.matches.provider import ODDS
-from quorumbook.cluster.markets.matches.similar_names import are_similar
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at, text_if_any
-from quorumbook.cluster.markets.resolvers.list_entries import (
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.addresses import urls_around
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, HOME, Fixture
+from quorumbook.cluster.services.markets.sports.list_entries import (
     pages_of,
     time_at,
     wanted_entries,
     with_teams,
 )
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
+from quorumbook.cluster.services.markets.sports.pairing import APART_MAX_NS, plain_name
+from quorumbook.cluster.services.markets.sports.polymarket_format import (
+    FIRST_VERSION,
+    VERSION_POINTER,
+    token_pointer,
+)
+from quorumbook.cluster.services.markets.sports.provider import ODDS
+from quorumbook.cluster.services.markets.sports.similar_names import are_similar
 
 _SUM_MIN: Final = 0.95
 _SUM_MAX: Final = 1.25

@@ -5,9 +5,9 @@ from functools import partial
 from typing import Final
 
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.markets.maker.changes import Changes
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.maker.spreads import Bid, Stake, bounded_changes
+from quorumbook.cluster.services.markets.maker.changes import Changes
+from quorumbook.cluster.services.markets.maker.spreads import Bid, Stake, bounded_changes
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _SKEW: Final = 0.2

@@ -7,7 +7,7 @@ all outcomes equally for a match that is abandoned, and treat a tie as `draws` s
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.polymarket_format import is_polymarket
+from quorumbook.cluster.services.markets.sports.polymarket_format import is_polymarket
 
 WINNER: Final = "winner"
 HALF: Final = "half"

@@ -4,12 +4,15 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, TypeVar
 
-from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.matches.odds_rules import SourceRules, parse_source_rules
-from quorumbook.cluster.markets.matches.polymarket_format import is_polymarket, with_both_versions
-from quorumbook.cluster.markets.matches.provider import Provider, parse_list
-from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.markets.source import check_url
+from quorumbook.cluster.services.markets import cells
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.services.markets.source import check_url
+from quorumbook.cluster.services.markets.sports.odds_rules import SourceRules, parse_source_rules
+from quorumbook.cluster.services.markets.sports.polymarket_format import (
+    is_polymarket,
+    with_both_versions,
+)
+from quorumbook.cluster.services.markets.sports.provider import Provider, parse_list
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _NEEDED: Final = ("starts", "home", "away", "home_odds", "away_odds")

@@ -9,15 +9,15 @@ from typing import Final
 
 import orjson
 
-from quorumbook.cluster.markets.maker.odds_lines import BOOK_SPREAD_MAX, Line
-from quorumbook.cluster.markets.matches.odds_source import OddsSource
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.json_fields import number_at, text_at, time_in
-from quorumbook.cluster.markets.resolvers.list_entries import entries_at
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import JsonAddress
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.json_fields import number_at, text_at, time_in
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import JsonAddress
+from quorumbook.cluster.services.markets.sports.list_entries import entries_at
+from quorumbook.cluster.services.markets.sports.odds_lines import BOOK_SPREAD_MAX, Line
+from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _AT_ONCE: Final = 50

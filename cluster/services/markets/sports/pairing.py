@@ -6,9 +6,9 @@ from functools import lru_cache
 from typing import Final
 from unicodedata import combining, normalize
 
-from quorumbook.cluster.markets.matches.fixture import AWAY, HOME, Fixture
-from quorumbook.cluster.markets.matches.provider import Provider
-from quorumbook.cluster.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, HOME, Fixture
+from quorumbook.cluster.services.markets.sports.provider import Provider
 
 APART_MAX_NS: Final = 2 * HOUR_NS
 """The same teams may play twice in a day."""

@@ -4,12 +4,12 @@ import asyncio
 import time
 from typing import Final
 
-from quorumbook.cluster.markets.matches.duplicates import by_id
-from quorumbook.cluster.markets.matches.fixture import Fixture
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixture_requests import read_lists, urls_until
-from quorumbook.cluster.markets.resolvers.reading import NoAccessError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.reading import NoAccessError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.duplicates import by_id
+from quorumbook.cluster.services.markets.sports.fixture import Fixture
+from quorumbook.cluster.services.markets.sports.fixture_requests import read_lists, urls_until
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 _KEPT_POLLS: Final = 20
 

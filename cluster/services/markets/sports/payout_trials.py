@@ -4,15 +4,15 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.resolvers.fixture_requests import (
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_requests import (
     IDS_AT_ONCE,
     fixtures_around,
     fixtures_by_id,
 )
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.table import Matches
 
 _UNREADABLE_RESULTS: Final = 3
 """So many finished matches without one result show wrong settings. Fewer may be odd entries."""

@@ -2,10 +2,10 @@
 
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Fixture, Status
-from quorumbook.cluster.markets.matches.table import BOTH
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.markets.safeguards import HALF
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.safeguards import HALF
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.table import BOTH
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _THIRD: Final = PRICE_SCALE // 3

@@ -9,10 +9,19 @@ from typing import Final
 from urllib.parse import quote, urlsplit
 from zoneinfo import ZoneInfo
 
-from quorumbook.cluster.markets.matches.addresses import OF_LIST, check_placeholders, urls_around
-from quorumbook.cluster.markets.matches.fixture import Status
-from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.markets.source import JsonAddress, check_url, read_headers, server_of
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.services.markets.source import (
+    JsonAddress,
+    check_url,
+    read_headers,
+    server_of,
+)
+from quorumbook.cluster.services.markets.sports.addresses import (
+    OF_LIST,
+    check_placeholders,
+    urls_around,
+)
+from quorumbook.cluster.services.markets.sports.fixture import Status
 
 _OF_EVERY_LIST: Final = ("name", "json", "headers", "page_size", "only", "time_format", "timezone")
 _NEEDED: Final = ("id", "starts", "status", "home", "away")

@@ -7,11 +7,14 @@ PandaScore are recognised by them, and get their further checks without an edit 
 import re
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, Team
-from quorumbook.cluster.markets.matches.provider import WINNER_FLAGS, Provider
-from quorumbook.cluster.markets.resolvers.football_scores import FootballScores, Score
-from quorumbook.cluster.markets.resolvers.json_fields import field_at, text_at, text_if_any
-from quorumbook.cluster.markets.resolvers.reading import ContradictionError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.json_fields import field_at, text_at, text_if_any
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    ContradictionError,
+    SourceFailedError,
+)
+from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Team
+from quorumbook.cluster.services.markets.sports.football_scores import FootballScores, Score
+from quorumbook.cluster.services.markets.sports.provider import WINNER_FLAGS, Provider
 
 _FOOTBALL: Final = re.compile(r"(.*/score)/(regularTime/home|fullTime/home|winner)")
 _KNOCKOUT: Final = re.compile(r"FINAL|THIRD_PLACE|LAST_\d|ROUND|PLAY_?OFF|QUALIFICATION")

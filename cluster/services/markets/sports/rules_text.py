@@ -5,10 +5,10 @@ They name no team, because providers change how they write a name.
 
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.provider import Provider
-from quorumbook.cluster.markets.model import Match
-from quorumbook.cluster.markets.safeguards import span_words
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.safeguards import span_words
+from quorumbook.cluster.services.markets.sports.provider import Provider
 
 _SIDES: Final = "YES is the home team, which is named first. NO is the away team."
 _UNCLEAR: Final = (

@@ -5,19 +5,19 @@ import time
 from itertools import product
 from typing import Final
 
-from quorumbook.cluster.catalogue.team_names import names_digest
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.pairing import counterpart, not_paired, spellings
-from quorumbook.cluster.markets.matches.table import Matches
-from quorumbook.cluster.markets.model import HOUR_NS, Match
-from quorumbook.cluster.markets.resolvers.fixture_requests import fixtures_around
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.runtime.catalogue.team_names import names_digest
+from quorumbook.cluster.services.markets.model import HOUR_NS, Match
+from quorumbook.cluster.services.markets.resolvers.reading import (
     ContradictionError,
     NoAccessError,
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_requests import fixtures_around
+from quorumbook.cluster.services.markets.sports.pairing import counterpart, not_paired, spellings
+from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _DAY_NS: Final = 24 * HOUR_NS

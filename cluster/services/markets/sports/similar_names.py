@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.markets.matches.known_names import usual_spelling
+from quorumbook.cluster.services.markets.sports.known_names import usual_spelling
 
 _KINDS: Final = re.compile(
     r"\b(?:(?P<women>w|wom[ae]ns?(?: s)?|[lw]fc|ladies"

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Final
 
-from quorumbook.cluster.markets.matches.fixture import DRAW, Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture import DRAW, Fixture, Status
 
 REPEATS: Final = 3
 _REPEATS_BACKWARDS: Final = 15

@@ -11,14 +11,12 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
-from quorumbook.cluster.markets import cells
-from quorumbook.cluster.markets.columns import Row
-from quorumbook.cluster.markets.matches.fixture import AWAY, DRAW, HOME, ID_PATTERN, Fixture, Status
-from quorumbook.cluster.markets.matches.odds_source import OddsSource, parse_odds_source
-from quorumbook.cluster.markets.matches.provider import Provider, parse_provider
-from quorumbook.cluster.markets.matches.rules_text import TableTerms, rules_text
-from quorumbook.cluster.markets.model import (
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets import cells
+from quorumbook.cluster.services.markets.columns import Row
+from quorumbook.cluster.services.markets.model import (
     HOUR_NS,
     EventPlan,
     MarketPlan,
@@ -27,10 +25,19 @@ from quorumbook.cluster.markets.model import (
     Terms,
     Texts,
 )
-from quorumbook.cluster.markets.safeguards import span_words
-from quorumbook.cluster.markets.secret_addresses import VARIABLE
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.safeguards import span_words
+from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.services.markets.sports.fixture import (
+    AWAY,
+    DRAW,
+    HOME,
+    ID_PATTERN,
+    Fixture,
+    Status,
+)
+from quorumbook.cluster.services.markets.sports.odds_source import OddsSource, parse_odds_source
+from quorumbook.cluster.services.markets.sports.provider import Provider, parse_provider
+from quorumbook.cluster.services.markets.sports.rules_text import TableTerms, rules_text
 from quorumbook.node.domain.identifiers import MOVABLE_PREFIX
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 from quorumbook.node.domain.units import PRICE_SCALE

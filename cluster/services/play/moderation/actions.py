@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Final
 
-from quorumbook.cluster.moderation import asking, deciding
-from quorumbook.cluster.moderation.jobs import Action
-from quorumbook.cluster.moderation.members import MEMBER_ACTIONS
+from quorumbook.cluster.services.play.moderation import asking, deciding
+from quorumbook.cluster.services.play.moderation.jobs import Action
+from quorumbook.cluster.services.play.moderation.members import MEMBER_ACTIONS
 
 ACTIONS: Final[Mapping[str, Action]] = {
     "ask": asking.ask,

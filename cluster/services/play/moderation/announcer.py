@@ -14,20 +14,20 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client import Client
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     last_requests,
     requests_about,
     requests_after,
 )
-from quorumbook.cluster.catalogue.questions import subject_of
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.catalogue.webhook import Webhook, note_posted, read_webhook
-from quorumbook.cluster.markets.series import is_period
-from quorumbook.cluster.moderation.chat import post
-from quorumbook.cluster.moderation.question import Question, read_question
-from quorumbook.cluster.moderation.sole_work import SoleWork
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.venue.results import proposed_price
+from quorumbook.cluster.runtime.catalogue.questions import subject_of
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue.webhook import Webhook, note_posted, read_webhook
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.venue.results import proposed_price
+from quorumbook.cluster.services.markets.series import is_period
+from quorumbook.cluster.services.play.moderation.chat import post
+from quorumbook.cluster.services.play.moderation.question import Question, read_question
+from quorumbook.cluster.services.play.moderation.sole_work import SoleWork
 from quorumbook.node.domain.terms import MarketState
 
 _LOOK_SECONDS: Final = 3.0

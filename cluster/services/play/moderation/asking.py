@@ -7,22 +7,26 @@ from typing import Any
 import msgspec
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.moderation_tables import Request
-from quorumbook.cluster.catalogue.questions import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
+from quorumbook.cluster.runtime.catalogue.questions import (
     NewQuestion,
     QuestionEdit,
     event_name,
     is_question,
     subject_of,
 )
-from quorumbook.cluster.catalogue.tables import Kind, hide_earlier_texts, write_entry
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.model import EventPlan, MarketPlan, Terms, Texts
-from quorumbook.cluster.moderation.jobs import Job, RequestError
-from quorumbook.cluster.moderation.question import Question, question_of, read_question
-from quorumbook.cluster.moderation.stakes import note_stake
-from quorumbook.cluster.parsing.titles import log_name, name_key
-from quorumbook.cluster.parsing.typed_names import plain_name
+from quorumbook.cluster.runtime.catalogue.tables import Kind, hide_earlier_texts, write_entry
+from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan, Terms, Texts
+from quorumbook.cluster.services.play.moderation.jobs import Job, RequestError
+from quorumbook.cluster.services.play.moderation.question import (
+    Question,
+    question_of,
+    read_question,
+)
+from quorumbook.cluster.services.play.moderation.stakes import note_stake
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 

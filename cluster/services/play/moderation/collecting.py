@@ -11,8 +11,8 @@ from itertools import product
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.moderation.jobs import Job
-from quorumbook.cluster.moderation.stakes import accounts_of_person
+from quorumbook.cluster.services.play.moderation.jobs import Job
+from quorumbook.cluster.services.play.moderation.stakes import accounts_of_person
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 

@@ -9,24 +9,24 @@ import msgspec
 
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.cancellation import CANCELLED
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     REFUND_FROM,
     RIGHTS_ENDED,
     find_request,
     is_replaced,
 )
-from quorumbook.cluster.catalogue.questions import QuestionResult
-from quorumbook.cluster.catalogue.refunds import refunds_of
-from quorumbook.cluster.catalogue.tables import write_evidence
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
-from quorumbook.cluster.moderation.payments import amount_text
-from quorumbook.cluster.moderation.question import Question, question_of
-from quorumbook.cluster.moderation.refunding import refund
-from quorumbook.cluster.moderation.stakes import accounts_of_person, note_stake
-from quorumbook.cluster.venue.results import Step, proposed_price, steps_for, take
+from quorumbook.cluster.runtime.catalogue.questions import QuestionResult
+from quorumbook.cluster.runtime.catalogue.refunds import refunds_of
+from quorumbook.cluster.runtime.catalogue.tables import write_evidence
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.venue.results import Step, proposed_price, steps_for, take
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.services.play.moderation.payments import amount_text
+from quorumbook.cluster.services.play.moderation.question import Question, question_of
+from quorumbook.cluster.services.play.moderation.refunding import refund
+from quorumbook.cluster.services.play.moderation.stakes import accounts_of_person, note_stake
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage

@@ -14,15 +14,15 @@ import structlog
 
 from quorumbook.client import ArgumentError, Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     REFUND_FROM,
     RESTORED,
     Request,
     State,
     update_request,
 )
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 _DATABASE_FAILS: Final = "the database fails; the granter's log says why"
 _log = structlog.get_logger()

@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.client import RejectedError
-from quorumbook.cluster.moderation import payments
-from quorumbook.cluster.moderation.jobs import Action, Job, NotYetError, RequestError
-from quorumbook.cluster.moderation.payments import amount_text
-from quorumbook.cluster.moderation.top_up import top_up
+from quorumbook.cluster.services.play.moderation import payments
+from quorumbook.cluster.services.play.moderation.jobs import Action, Job, NotYetError, RequestError
+from quorumbook.cluster.services.play.moderation.payments import amount_text
+from quorumbook.cluster.services.play.moderation.top_up import top_up
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Scope, StopReason

@@ -15,9 +15,9 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.moments import time_before
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.source import read_source, require_readable
-from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, waiting_requests
-from quorumbook.cluster.moderation.collecting import collect, release_member
-from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.runtime.catalogue.moderation_tables import REFUND_FROM, waiting_requests
+from quorumbook.cluster.services.play.moderation.collecting import collect, release_member
+from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError, RequestError
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 AT_ONCE: Final = 50

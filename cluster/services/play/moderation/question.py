@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.catalogue.questions import has_parts
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.catalogue.tables import Entry, Key, Kind, Subjects, entries_of
-from quorumbook.cluster.moderation.jobs import Job, RequestError
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.catalogue.questions import has_parts
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Kind, Subjects, entries_of
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.play.moderation.jobs import Job, RequestError
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -15,23 +15,27 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.catalogue.moderation_tables import REQUESTS, requests_about, requests_after
-from quorumbook.cluster.catalogue.questions import is_question, subject_of
-from quorumbook.cluster.catalogue.reward_terms import exclude
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.markets.directory import Directory, Listed
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.funding import cash_for_rows
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-from quorumbook.cluster.markets.maker.running import Exchange, make_markets
-from quorumbook.cluster.moderation.asking import plan_of
-from quorumbook.cluster.moderation.sole_work import SoleWork
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.service.source import Source
-from quorumbook.cluster.venue.deposits import credit, open_account
-from quorumbook.cluster.venue.play_money import play_currency
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
+    REQUESTS,
+    requests_about,
+    requests_after,
+)
+from quorumbook.cluster.runtime.catalogue.questions import is_question, subject_of
+from quorumbook.cluster.runtime.catalogue.reward_terms import exclude
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.service.source import Source
+from quorumbook.cluster.runtime.venue.deposits import credit, open_account
+from quorumbook.cluster.runtime.venue.play_money import play_currency
+from quorumbook.cluster.services.markets.directory import Directory, Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.funding import cash_for_rows
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.maker.running import Exchange, make_markets
+from quorumbook.cluster.services.play.moderation.asking import plan_of
+from quorumbook.cluster.services.play.moderation.sole_work import SoleWork
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.wallet.registration import NO_VAULT
 

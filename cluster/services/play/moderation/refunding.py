@@ -11,13 +11,17 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue import refunds
-from quorumbook.cluster.catalogue.moderation_tables import REFUND_FROM, REFUND_START, find_request
-from quorumbook.cluster.moderation import payments
-from quorumbook.cluster.moderation.jobs import Job, NotYetError, RequestError
-from quorumbook.cluster.moderation.payments import amount_text
-from quorumbook.cluster.moderation.question import market_of
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.catalogue import refunds
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
+    REFUND_FROM,
+    REFUND_START,
+    find_request,
+)
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.play.moderation import payments
+from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.services.play.moderation.payments import amount_text
+from quorumbook.cluster.services.play.moderation.question import market_of
 
 PAGE: Final = 1_000
 """The positions that one transaction reads."""

@@ -8,8 +8,8 @@ import structlog
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.output.failure import DeploymentError, reason_of
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 
 _LOOK_SECONDS: Final = 0.5
 _AGAIN_SECONDS: Final = 2.0

@@ -3,9 +3,9 @@
 from collections import Counter
 
 from quorumbook.client import Client
-from quorumbook.cluster.moderation.jobs import Job
-from quorumbook.cluster.moderation.question import Question
-from quorumbook.cluster.output.console import shares
+from quorumbook.cluster.runtime.output.console import shares
+from quorumbook.cluster.services.play.moderation.jobs import Job
+from quorumbook.cluster.services.play.moderation.question import Question
 
 
 async def accounts_of_person(client: Client, account: int) -> list[int]:

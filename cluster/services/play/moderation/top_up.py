@@ -7,12 +7,12 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue.member_tables import inactive_members
-from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.moderation import payments
-from quorumbook.cluster.moderation.jobs import Job, NotYetError
-from quorumbook.cluster.moderation.question import market_of
-from quorumbook.cluster.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.catalogue.member_tables import inactive_members
+from quorumbook.cluster.runtime.catalogue.play_tables import read_settings
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.play.moderation import payments
+from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError
+from quorumbook.cluster.services.play.moderation.question import market_of
 from quorumbook.node.domain.units import PRICE_SCALE
 
 PAGE: Final = 1_000

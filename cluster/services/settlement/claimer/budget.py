@@ -8,8 +8,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 DAY_SECONDS: Final = 86_400
 

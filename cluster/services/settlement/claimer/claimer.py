@@ -9,15 +9,15 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.gas_reserve import GasReserve
-from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.withdrawal_index import WithdrawalIndex
-from quorumbook.cluster.chain.withdrawal_queue import Queued, still_queued
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.sender import ClaimSender, Sent
+from quorumbook.cluster.runtime.chain.gas_reserve import GasReserve
+from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.withdrawal_index import WithdrawalIndex
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued, still_queued
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.sender import ClaimSender, Sent
 
 RETRY_SECONDS: Final = {
     "too_early": 0,

@@ -7,10 +7,10 @@ from typing import Final
 from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.service.metric_tables import counters, gauges
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.claimer import RETRY_SECONDS, ClaimerStatus
-from quorumbook.cluster.settlement.claimer.relayer import Relayer
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.claimer import RETRY_SECONDS, ClaimerStatus
+from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
 
 PREFIX: Final = "quorumbook_claimer"
 _WEI: Final = 10**18

@@ -5,10 +5,10 @@ from typing import Final, NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.chain.relaying import Obstacle
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS
+from quorumbook.cluster.runtime.chain.relaying import Obstacle
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.claimer.budget import DAY_SECONDS
 
 _AGAIN: Final = "it begins again at 00:00 UTC"
 _KEPT_SECONDS: Final = 3_600

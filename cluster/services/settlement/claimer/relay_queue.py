@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Final
 
-from quorumbook.cluster.chain.relaying import Progress, SendRequest
+from quorumbook.cluster.runtime.chain.relaying import Progress, SendRequest
 
 OPEN_MAX: Final = 200
 OPEN_PER_NETWORK: Final = 5

@@ -6,8 +6,13 @@ from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 import msgspec
 
-from quorumbook.cluster.chain.relaying import SEND_PATH, TERMS_PATH, SendRequest, TermsRequest
-from quorumbook.cluster.settlement.claimer.relayer import NotReadyError, Relayer
+from quorumbook.cluster.runtime.chain.relaying import (
+    SEND_PATH,
+    TERMS_PATH,
+    SendRequest,
+    TermsRequest,
+)
+from quorumbook.cluster.services.settlement.claimer.relayer import NotReadyError, Relayer
 
 _BYTES_MAX: Final = 2_000
 _JSON: Final = "application/json"

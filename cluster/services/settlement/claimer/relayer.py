@@ -11,8 +11,8 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.node_errors import explain_answer
-from quorumbook.cluster.chain.relaying import (
+from quorumbook.cluster.runtime.chain.node_errors import explain_answer
+from quorumbook.cluster.runtime.chain.relaying import (
     Authorization,
     ChainState,
     Obstacle,
@@ -25,15 +25,15 @@ from quorumbook.cluster.chain.relaying import (
     read_state,
     usdc_interface,
 )
-from quorumbook.cluster.chain.sender import InsufficientGasFundsError, Sender, Transaction
-from quorumbook.cluster.chain.steps import Steps, number_of, result_of, run
-from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.relay_limits import RelayCounts
-from quorumbook.cluster.settlement.claimer.relay_queue import Job, RelayQueue
-from quorumbook.cluster.settlement.claimer.sender import RECEIPT_SECONDS, BudgetUsedError
+from quorumbook.cluster.runtime.chain.sender import InsufficientGasFundsError, Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of, result_of, run
+from quorumbook.cluster.runtime.chain.vault_chain import GasTooExpensiveError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.relay_limits import RelayCounts
+from quorumbook.cluster.services.settlement.claimer.relay_queue import Job, RelayQueue
+from quorumbook.cluster.services.settlement.claimer.sender import RECEIPT_SECONDS, BudgetUsedError
 from quorumbook.contracts import deploy
 
 RELAY_GAS: Final = 200_000

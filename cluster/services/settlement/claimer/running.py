@@ -7,13 +7,13 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.visible_text import visible
-from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
-from quorumbook.cluster.settlement.claimer.claimer import Claimer
-from quorumbook.cluster.settlement.claimer.relayer import Relayer
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.visible_text import visible
+from quorumbook.cluster.runtime.service.steps import CHAIN_STUCK_SECONDS, watched_step
+from quorumbook.cluster.services.settlement.claimer.claimer import Claimer
+from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
 from quorumbook.contracts import deploy
 
 EVERY_SECONDS: Final = 5.0

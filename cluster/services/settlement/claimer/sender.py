@@ -4,12 +4,12 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.sender import Receipt, Sender, Transaction
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.claimer.budget import Budget
+from quorumbook.cluster.runtime.chain.sender import Receipt, Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
 from quorumbook.contracts import deploy
 
 RECEIPT_SECONDS: Final = 30.0

@@ -4,8 +4,8 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import suppress
 from typing import Final
 
-from quorumbook.cluster.chain.payload import Payload, read
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import Payload, read
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Batch,
     Chain,
     ChainError,
@@ -14,13 +14,13 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
     SettledPart,
 )
-from quorumbook.cluster.settlement.alarms import (
+from quorumbook.cluster.services.settlement.alarms import (
     BatchRefusedAlarm,
     OtherBatchAlarm,
     OtherHistoryAlarm,
 )
-from quorumbook.cluster.settlement.ledger.ledger import EntryError, Ledger
-from quorumbook.cluster.settlement.old_vaults.restoring import settle_and_redeem
+from quorumbook.cluster.services.settlement.ledger.ledger import EntryError, Ledger
+from quorumbook.cluster.services.settlement.old_vaults.restoring import settle_and_redeem
 
 ENTRIES_AT_ONCE: Final = 1_000
 BATCHES_AT_ONCE: Final = 100

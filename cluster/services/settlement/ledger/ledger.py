@@ -5,13 +5,13 @@ from typing import Final, Self
 import msgspec
 
 from quorumbook.client.inclusion import Inclusion
-from quorumbook.cluster.chain.payload import Amounts, Payload, read
-from quorumbook.cluster.chain.typed_data import (
+from quorumbook.cluster.runtime.chain.payload import Amounts, Payload, read
+from quorumbook.cluster.runtime.chain.typed_data import (
     batch_digest,
     domain_separator,
     entry_hash,
 )
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
@@ -21,9 +21,9 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.ledger.pools import Market, Pool, Pools, held
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH, Undo, VaultBalances
-from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
+from quorumbook.cluster.services.settlement.ledger.pools import Market, Pool, Pools, held
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH, Undo, VaultBalances
+from quorumbook.cluster.services.settlement.old_vaults.liabilities import Liabilities
 
 FEE_ACCOUNT: Final = 1
 

@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT
+from quorumbook.cluster.services.settlement.ledger.ledger import FEE_ACCOUNT
 
 
 def divide_cash(

@@ -4,7 +4,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     NO_FALLBACK,
     Amounts,
     MarketMoved,
@@ -12,8 +12,8 @@ from quorumbook.cluster.chain.payload import (
     PoolBegun,
     PoolMoved,
 )
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.vault_balances import (
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.services.settlement.ledger.vault_balances import (
     CASH,
     LANE_MAX,
     LANE_MIN,

@@ -9,9 +9,9 @@ from typing import Final
 import msgspec
 from blake3 import blake3
 
-from quorumbook.cluster.chain.vault_chain import VaultSettings
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.settlement.ledger.ledger import Contents, Ledger
+from quorumbook.cluster.runtime.chain.vault_chain import VaultSettings
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.settlement.ledger.ledger import Contents, Ledger
 
 _SEAL_SIZE: Final = 32
 

@@ -2,8 +2,8 @@
 
 from typing import Any, Final
 
-from quorumbook.cluster.chain.payload import Amounts
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.payload import Amounts
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 
 CASH: Final = 0
 """The book of cash in micro-USDC, never negative; any other is a market's net lots."""

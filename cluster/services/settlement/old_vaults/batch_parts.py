@@ -5,17 +5,17 @@ from copy import deepcopy
 from itertools import chain
 from typing import Final
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     Amounts,
     MarketMoved,
     Payload,
     Payout,
     PoolMoved,
 )
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
 
 _FIXED_GAS: Final = 330_000
 """Of a transaction that changes nothing. This and what follows is rounded up."""

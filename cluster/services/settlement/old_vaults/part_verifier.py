@@ -7,13 +7,13 @@ the batch, whatever the parts did. So digests alone do not show a theft in parts
 from typing import Final
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.payload import Payload, read
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError, Depth, Progress
-from quorumbook.cluster.settlement.alarms import BatchInPartsAlarm, ForeignPartsAlarm
-from quorumbook.cluster.settlement.ledger.history import settled_parts
-from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import Verifier
+from quorumbook.cluster.runtime.chain.payload import Payload, read
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, ChainError, Depth, Progress
+from quorumbook.cluster.services.settlement.alarms import BatchInPartsAlarm, ForeignPartsAlarm
+from quorumbook.cluster.services.settlement.ledger.history import settled_parts
+from quorumbook.cluster.services.settlement.old_vaults.remainder import NotInBatchError, remainder
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import Verifier
 
 _BEFORE_FIRST_BATCH: Final = bytes(32)
 

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from typing import TypeVar
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     Amounts,
     MarketMoved,
     Payload,

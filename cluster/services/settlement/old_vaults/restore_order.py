@@ -9,9 +9,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.payload import Amounts, Payload
-from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT
-from quorumbook.cluster.settlement.old_vaults.batch_parts import added_gas, joined
+from quorumbook.cluster.runtime.chain.payload import Amounts, Payload
+from quorumbook.cluster.services.settlement.ledger.ledger import FEE_ACCOUNT
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import added_gas, joined
 
 _FIRST_ROUND_GAS: Final = 2_000_000
 """For freeing collateral. It leaves most of the first batch to cash."""

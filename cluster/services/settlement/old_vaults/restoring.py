@@ -4,19 +4,19 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     Amounts,
     MarketMoved,
     Payload,
     Payout,
     PoolMoved,
 )
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.old_vaults.batch_parts import divided, growth
-from quorumbook.cluster.settlement.old_vaults.restore_order import Step, in_rounds
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.loss_sharing import divide_cash
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import divided, growth
+from quorumbook.cluster.services.settlement.old_vaults.restore_order import Step, in_rounds
 
 
 class PricesNeededError(Exception):

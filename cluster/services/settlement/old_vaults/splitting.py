@@ -4,28 +4,28 @@ from collections.abc import Sequence
 from copy import deepcopy
 
 from quorumbook.client.record_types.vault_records import WholeBatch
-from quorumbook.cluster.chain.payload import Payload, Payout, read, write
-from quorumbook.cluster.chain.typed_data import after_all_parts, part_digest
-from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.ledger.history import (
+from quorumbook.cluster.runtime.chain.payload import Payload, Payout, read, write
+from quorumbook.cluster.runtime.chain.typed_data import after_all_parts, part_digest
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.ledger.history import (
     complete,
     new_ledger,
     settled_parts,
     take_entries,
     take_settled,
 )
-from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
-from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import divide
+from quorumbook.cluster.services.settlement.old_vaults.remainder import NotInBatchError, remainder
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     MessageSeries,
     MultisigMessage,
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import check_vault, header_of
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import check_vault, header_of
 
 
 class Part(MultisigMessage, frozen=True, forbid_unknown_fields=True):

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from copy import deepcopy
 from typing import Final
 
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.vault_chain import (
     EXIT_REQUESTED,
     RETURNED,
     Chain,
@@ -13,10 +13,10 @@ from quorumbook.cluster.chain.vault_chain import (
     Header,
     RefusedError,
 )
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_versions import LEFT
-from quorumbook.cluster.chain.withdrawal_queue import queued_after
-from quorumbook.cluster.settlement.ledger.history import (
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_versions import LEFT
+from quorumbook.cluster.runtime.chain.withdrawal_queue import queued_after
+from quorumbook.cluster.services.settlement.ledger.history import (
     applied_payloads,
     applied_since,
     complete,
@@ -24,24 +24,24 @@ from quorumbook.cluster.settlement.ledger.history import (
     next_entries,
     settled_batches,
 )
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.old_vaults.batch_parts import divide, estimated_gas
-from quorumbook.cluster.settlement.old_vaults.restoring import (
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import divide, estimated_gas
+from quorumbook.cluster.services.settlement.old_vaults.restoring import (
     PricesNeededError,
     Restoration,
     listed,
 )
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
 )
-from quorumbook.cluster.settlement.procedures.undoing import (
+from quorumbook.cluster.services.settlement.procedures.undoing import (
     Choices,
     Deposit,
     Undo,
     check_returned,
     listed_deposits,
 )
-from quorumbook.cluster.settlement.published.credits import credits_of
+from quorumbook.cluster.services.settlement.published.credits import credits_of
 
 GAS_MAX: Final = 8_000_000
 """Of one batch: a quarter of what Arbitrum allows for a transaction."""

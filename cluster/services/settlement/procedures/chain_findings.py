@@ -3,15 +3,15 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from quorumbook.cluster.chain.conditions import read_conditions
-from quorumbook.cluster.chain.gas_reserve import GasReserve
-from quorumbook.cluster.chain.lookups import provider_needs
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.output.console import usdc
-from quorumbook.cluster.settlement.procedures.lasting_terms import (
+from quorumbook.cluster.runtime.chain.conditions import read_conditions
+from quorumbook.cluster.runtime.chain.gas_reserve import GasReserve
+from quorumbook.cluster.runtime.chain.lookups import provider_needs
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.service.finding import Finding
+from quorumbook.cluster.services.settlement.procedures.lasting_terms import (
     doubts,
     token_mistakes,
     version_doubts,

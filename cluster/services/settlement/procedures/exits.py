@@ -3,15 +3,20 @@
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import Chain, RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_versions import exit_requested_at
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued, still_queued
-from quorumbook.cluster.settlement.ledger.history import applied_since
-from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
-from quorumbook.cluster.settlement.published.batches import Show, show_nothing
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_versions import exit_requested_at
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.chain.withdrawal_queue import (
+    Queued,
+    cancelled,
+    queued,
+    still_queued,
+)
+from quorumbook.cluster.services.settlement.ledger.history import applied_since
+from quorumbook.cluster.services.settlement.procedures.signed_results import SignedResults
+from quorumbook.cluster.services.settlement.published.batches import Show, show_nothing
 from quorumbook.contracts.deploy import DeploymentRefusedError
 
 

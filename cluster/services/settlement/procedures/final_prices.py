@@ -5,19 +5,19 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.payload import write_prices
-from quorumbook.cluster.chain.price_proposals import find_proposals, proposed_at
-from quorumbook.cluster.chain.typed_data import prices_digest, prices_digest_v2
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.runtime.chain.payload import write_prices
+from quorumbook.cluster.runtime.chain.price_proposals import find_proposals, proposed_at
+from quorumbook.cluster.runtime.chain.typed_data import prices_digest, prices_digest_v2
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.procedures.loading import Loader, last_tree
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     quorum,
 )
-from quorumbook.cluster.settlement.published.batches import Show, show_nothing
+from quorumbook.cluster.services.settlement.published.batches import Show, show_nothing
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
 _DAYS: Final = 14

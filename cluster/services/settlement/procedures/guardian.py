@@ -4,17 +4,20 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.withdrawal_queue import (
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.withdrawal_queue import (
     Queued,
     cancelled,
     queued,
     queued_after,
     queued_until,
 )
-from quorumbook.cluster.settlement.procedures.final_prices import ProposedPrice, waiting_prices
-from quorumbook.cluster.settlement.procedures.rotation import RotationStatus, standing_of
+from quorumbook.cluster.services.settlement.procedures.final_prices import (
+    ProposedPrice,
+    waiting_prices,
+)
+from quorumbook.cluster.services.settlement.procedures.rotation import RotationStatus, standing_of
 
 
 class GuardianStatus(NamedTuple):

@@ -5,9 +5,9 @@ from typing import Final
 
 from web3 import Web3
 
-from quorumbook.cluster.chain.steps import Steps, result_of, run
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.steps import Steps, result_of, run
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 from quorumbook.contracts import deploy
 from quorumbook.contracts.deploy import DeploymentRefusedError, Terms
 from quorumbook.contracts.providers.answers import is_revert

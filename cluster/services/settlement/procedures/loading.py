@@ -5,20 +5,24 @@ from functools import cached_property
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.procedures.saved_proofs import (
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.procedures.saved_proofs import (
     AccountProofs,
     proofs_in,
     read_proofs,
     save_proofs,
 )
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar, show_nothing
-from quorumbook.cluster.settlement.published.rebuilding import Rebuilt, rebuilt
-from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.published.batches import (
+    Show,
+    progress_bar,
+    show_nothing,
+)
+from quorumbook.cluster.services.settlement.published.rebuilding import Rebuilt, rebuilt
+from quorumbook.cluster.services.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 _Proof = tuple[AccountLeaf | PoolLeaf, tuple[bytes, ...]]
 

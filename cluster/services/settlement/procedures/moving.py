@@ -4,21 +4,25 @@ from collections.abc import Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.typed_data import move_digest, move_digest_v3
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.chain.wallet import call_vault, pass_time
-from quorumbook.cluster.chain.withdrawal_queue import queued
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.procedures.loading import Loader, last_tree
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.runtime.chain.typed_data import move_digest, move_digest_v3
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.runtime.chain.wallet import call_vault, pass_time
+from quorumbook.cluster.runtime.chain.withdrawal_queue import queued
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.procedures.loading import Loader, last_tree
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar, show_nothing
+from quorumbook.cluster.services.settlement.published.batches import (
+    Show,
+    progress_bar,
+    show_nothing,
+)
 from quorumbook.contracts import deploy
 
 _NOBODY: Final = "0x" + 40 * "0"

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
 
-from quorumbook.cluster.chain.typed_data import domain_separator
-from quorumbook.cluster.chain.wallet import call_vault
-from quorumbook.cluster.settlement.signers.signatures import (
+from quorumbook.cluster.runtime.chain.typed_data import domain_separator
+from quorumbook.cluster.runtime.chain.wallet import call_vault
+from quorumbook.cluster.services.settlement.signers.signatures import (
     SIGNATURE_SIZE,
     SignatureError,
     sign,

@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.chain.sender import IN_FLIGHT_MAX, Receipt
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.procedures.payment_plan import (
+from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX, Receipt
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.procedures.payment_plan import (
     Cost,
     Owed,
     Plan,
@@ -15,8 +15,8 @@ from quorumbook.cluster.settlement.procedures.payment_plan import (
     owed_now,
     within,
 )
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.published.batches import Show, progress_bar
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 _Step = tuple[int, tuple[Any, ...]]
 """An account, and a function of the vault with its arguments."""

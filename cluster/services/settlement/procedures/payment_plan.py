@@ -7,15 +7,15 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from quorumbook.cluster.chain.data_fee import data_gas
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_reader import ASKED_AT_ONCE, VaultReader
-from quorumbook.cluster.chain.withdrawal_queue import Queued, WithdrawalReader, still_queued
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar
-from quorumbook.cluster.settlement.state_tree.leaves import PAIRS_MAX, account_leaves
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.chain.data_fee import data_gas
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_reader import ASKED_AT_ONCE, VaultReader
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued, WithdrawalReader, still_queued
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.published.batches import Show, progress_bar
+from quorumbook.cluster.services.settlement.state_tree.leaves import PAIRS_MAX, account_leaves
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.node.wallet.keccak import keccak
 

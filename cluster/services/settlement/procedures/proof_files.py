@@ -17,16 +17,16 @@ from typing import Any, Final, NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.withdrawal_queue import Queued
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.procedures.loading import last_tree
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.leaves import pool_leaf
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.procedures.loading import last_tree
+from quorumbook.cluster.services.settlement.published.batches import Show, progress_bar
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.leaves import pool_leaf
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 FOLDER: Final = "proofs"
 PAGE: Final = "way-out.html"

@@ -5,15 +5,15 @@ from contextlib import suppress
 from functools import partial
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.procedures import exits
-from quorumbook.cluster.settlement.procedures.exits import Redeemed
-from quorumbook.cluster.settlement.procedures.loading import Loader
-from quorumbook.cluster.settlement.procedures.signed_results import SignedResults
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.leaves import PoolLeaf
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.procedures import exits
+from quorumbook.cluster.services.settlement.procedures.exits import Redeemed
+from quorumbook.cluster.services.settlement.procedures.loading import Loader
+from quorumbook.cluster.services.settlement.procedures.signed_results import SignedResults
+from quorumbook.cluster.services.settlement.published.batches import Show, progress_bar
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.leaves import PoolLeaf
 from quorumbook.contracts.deploy import FAILURES
 from quorumbook.contracts.json_rpc import NodeError
 

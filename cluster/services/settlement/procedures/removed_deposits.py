@@ -10,12 +10,12 @@ from typing import Any, Final, NamedTuple
 
 from hexbytes import HexBytes
 
-from quorumbook.cluster.chain.vault_chain import Depth
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.signers.signed_batches import SignedBatch, SignedBatches
-from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.cluster.runtime.chain.vault_chain import Depth
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.signers.signed_batches import SignedBatch, SignedBatches
+from quorumbook.cluster.services.settlement.signers.signers import Vault
 from quorumbook.config.chain_providers import company, provider_urls
 
 

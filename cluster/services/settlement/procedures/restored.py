@@ -4,9 +4,9 @@ import math
 from typing import Final, NamedTuple, Protocol
 
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError
-from quorumbook.cluster.settlement.alarms import FrozenAlarm
-from quorumbook.cluster.settlement.settler.verifier import check_vault
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, ChainError
+from quorumbook.cluster.services.settlement.alarms import FrozenAlarm
+from quorumbook.cluster.services.settlement.settler.verifier import check_vault
 
 _CLOCKS_DIFFER_S: Final = 60
 

@@ -9,18 +9,18 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.typed_data import rotation_digest, rotation_digest_v2
-from quorumbook.cluster.chain.vault_reader import VaultReader, open_vault
-from quorumbook.cluster.chain.vault_wallet import VaultWallet, opened
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.typed_data import rotation_digest, rotation_digest_v2
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader, open_vault
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet, opened
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     MultisigMessage,
     from_hex,
     in_force,
     quorum,
 )
-from quorumbook.cluster.settlement.settler import rotation_watcher
+from quorumbook.cluster.services.settlement.settler import rotation_watcher
 from quorumbook.config import SettlerConfig
 from quorumbook.contracts import deploy
 

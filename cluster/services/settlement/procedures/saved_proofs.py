@@ -6,10 +6,10 @@ from typing import Any
 
 import msgspec
 
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.node.wallet.keccak import keccak
 
 

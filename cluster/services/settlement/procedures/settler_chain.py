@@ -22,6 +22,6 @@ def answering(chain: ChainConfig) -> str:
 
 def payer(config: SettlerConfig) -> bytes | None:
     """Return the key that pays a settler's gas."""
-    from quorumbook.cluster.settlement.signers.key_signers import private_key
+    from quorumbook.cluster.services.settlement.signers.key_signers import private_key
 
     return private_key(config.sender) if config.sender else None

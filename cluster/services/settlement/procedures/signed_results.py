@@ -3,11 +3,11 @@
 from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
-from quorumbook.cluster.chain.price_proposals import Proposal, find_proposals
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.published.batches import Show
+from quorumbook.cluster.runtime.chain.price_proposals import Proposal, find_proposals
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.published.batches import Show
 from quorumbook.contracts.json_rpc import NodeError
 
 

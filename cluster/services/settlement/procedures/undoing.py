@@ -5,20 +5,24 @@ from typing import NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.chain.typed_data import batch_digest
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, Entry, Header
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.chain.withdrawal_queue import cancelled, queued
-from quorumbook.cluster.settlement.procedures.exits import return_withdrawal
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, Entry, Header
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.runtime.chain.withdrawal_queue import cancelled, queued
+from quorumbook.cluster.services.settlement.procedures.exits import return_withdrawal
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     MessageSeries,
     MultisigMessage,
     from_hex,
     quorum,
 )
-from quorumbook.cluster.settlement.published.batches import Show, progress_bar, show_nothing
-from quorumbook.cluster.settlement.published.credits import credit_of
+from quorumbook.cluster.services.settlement.published.batches import (
+    Show,
+    progress_bar,
+    show_nothing,
+)
+from quorumbook.cluster.services.settlement.published.credits import credit_of
 from quorumbook.node.wallet.keccak import keccak
 
 

@@ -9,13 +9,13 @@ from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.explanations import EXPLANATIONS
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
-from quorumbook.cluster.local.deployment import ensure_key, open_deployment, read_key
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
-from quorumbook.cluster.settlement.signers.key_signers import make_key
-from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet
-from quorumbook.cluster.settlement.signers.signers import SignerError
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.runtime.local.deployment import ensure_key, open_deployment, read_key
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
+from quorumbook.cluster.services.settlement.signers.key_signers import make_key
+from quorumbook.cluster.services.settlement.signers.key_signers import read_key as read_wallet
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import AccountMode

@@ -10,41 +10,41 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     RETURNED,
     Entry,
     Header,
     Progress,
     RootChain,
 )
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.chain.withdrawal_queue import Queued, cancelled, queued
-from quorumbook.cluster.settlement.ledger.ledger import FEE_ACCOUNT
-from quorumbook.cluster.settlement.ledger.loss_sharing import divide_cash
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
-from quorumbook.cluster.settlement.procedures.undoing import (
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued, cancelled, queued
+from quorumbook.cluster.services.settlement.ledger.ledger import FEE_ACCOUNT
+from quorumbook.cluster.services.settlement.ledger.loss_sharing import divide_cash
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
+from quorumbook.cluster.services.settlement.procedures.undoing import (
     Choices,
     Deposit,
     Undo,
     check_returned,
     listed_deposits,
 )
-from quorumbook.cluster.settlement.published.batches import (
+from quorumbook.cluster.services.settlement.published.batches import (
     PublishedBatch,
     Show,
     batches_between,
 )
-from quorumbook.cluster.settlement.published.credits import Credits, credits_of
-from quorumbook.cluster.settlement.published.rebuilding import rebuilt
-from quorumbook.cluster.settlement.state_tree.difference import Difference
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, write
-from quorumbook.cluster.settlement.state_tree.root_payload import Undo as Voided
-from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError, check_solvency
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.published.credits import Credits, credits_of
+from quorumbook.cluster.services.settlement.published.rebuilding import rebuilt
+from quorumbook.cluster.services.settlement.state_tree.difference import Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload, write
+from quorumbook.cluster.services.settlement.state_tree.root_payload import Undo as Voided
+from quorumbook.cluster.services.settlement.state_tree.solvency import SolvencyError, check_solvency
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.node.wallet.keccak import keccak
 
 _NO_DIGEST: Final = bytes(32)

@@ -4,10 +4,10 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.published.batches import (
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.services.settlement.ledger.history import BATCHES_AT_ONCE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.published.batches import (
     ChangedError,
     PublishedBatch,
     Show,
@@ -18,21 +18,21 @@ from quorumbook.cluster.settlement.published.batches import (
     show_nothing,
     since_whole_state,
 )
-from quorumbook.cluster.settlement.published.credits import Credits, credit_of
-from quorumbook.cluster.settlement.published.downloads import with_chunks
-from quorumbook.cluster.settlement.published.rebuilding import (
+from quorumbook.cluster.services.settlement.published.credits import Credits, credit_of
+from quorumbook.cluster.services.settlement.published.downloads import with_chunks
+from quorumbook.cluster.services.settlement.published.rebuilding import (
     WrongRootError,
     apply_chunks,
     check_root,
 )
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.solvency import Solvency, SolvencyError
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.solvency import Solvency, SolvencyError
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 if TYPE_CHECKING:  # These load web3, which takes a second.
-    from quorumbook.cluster.chain.funds import Funds
-    from quorumbook.cluster.chain.web3_chain import Web3Chain
+    from quorumbook.cluster.runtime.chain.funds import Funds
+    from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 
 BAD_DATA: Final = "bad_data"
 WRONG_ROOT: Final = "wrong_root"

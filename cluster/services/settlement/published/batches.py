@@ -5,9 +5,9 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Final, NamedTuple, TypeVar
 
-from quorumbook.cluster.chain.vault_chain import Batch, Chain, ChainError, Header
-from quorumbook.cluster.settlement.ledger.history import BATCHES_AT_ONCE, settled_batches
-from quorumbook.cluster.settlement.state_tree.root_payload import RootPayload, read
+from quorumbook.cluster.runtime.chain.vault_chain import Batch, Chain, ChainError, Header
+from quorumbook.cluster.services.settlement.ledger.history import BATCHES_AT_ONCE, settled_batches
+from quorumbook.cluster.services.settlement.state_tree.root_payload import RootPayload, read
 
 Show = Callable[[str], None]
 """Takes the current step of long work."""

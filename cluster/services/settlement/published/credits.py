@@ -3,16 +3,16 @@
 from collections import Counter
 from collections.abc import AsyncIterator, Iterable
 
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     RETURNED,
     Chain,
     ChainError,
     Entry,
 )
-from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
-from quorumbook.cluster.settlement.published.batches import (
+from quorumbook.cluster.services.settlement.ledger.history import ENTRIES_AT_ONCE
+from quorumbook.cluster.services.settlement.published.batches import (
     ChangedError,
     Show,
     progress_bar,

@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator, Sequence
 from functools import partial
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import RootChain
-from quorumbook.cluster.settlement.published.batches import (
+from quorumbook.cluster.runtime.chain.vault_chain import RootChain
+from quorumbook.cluster.services.settlement.published.batches import (
     PublishedBatch,
     Show,
     patiently,

@@ -11,11 +11,11 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.service.metric_tables import gauges
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.settlement.published.audit import KINDS, Audit, Finding
-from quorumbook.cluster.settlement.settler.checked_files import write_checked
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.service.metric_tables import gauges
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.services.settlement.published.audit import KINDS, Audit, Finding
+from quorumbook.cluster.services.settlement.settler.checked_files import write_checked
 
 PREFIX: Final = "quorumbook_vault_audit"
 _OLD_S: Final = 120

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from quorumbook.cluster.chain.vault_chain import RootChain
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.published.batches import Show
-from quorumbook.cluster.settlement.published.credits import Credits
-from quorumbook.cluster.settlement.published.rebuilding import rebuilt
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.leaves import account_leaves
+from quorumbook.cluster.runtime.chain.vault_chain import RootChain
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.published.batches import Show
+from quorumbook.cluster.services.settlement.published.credits import Credits
+from quorumbook.cluster.services.settlement.published.rebuilding import rebuilt
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.leaves import account_leaves
 
 
 async def account_proof(chain: RootChain, account: int, show: Show) -> dict[str, Any] | None:

@@ -2,17 +2,17 @@
 
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.vault_chain import RootChain
-from quorumbook.cluster.settlement.published.batches import (
+from quorumbook.cluster.runtime.chain.vault_chain import RootChain
+from quorumbook.cluster.services.settlement.published.batches import (
     PublishedBatch,
     Show,
     show_nothing,
     since_whole_state,
 )
-from quorumbook.cluster.settlement.published.downloads import with_chunks
-from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.published.downloads import with_chunks
+from quorumbook.cluster.services.settlement.state_tree.chunks import is_whole_state
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 
 class WrongRootError(DataError):

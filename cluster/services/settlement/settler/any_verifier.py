@@ -4,12 +4,12 @@ from pathlib import Path
 from typing import Final, cast
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.vault_chain import Chain, Progress, RootChain
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
-from quorumbook.cluster.settlement.settler.root_verifier import Resources, RootVerifier
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, Progress, RootChain
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.settler.batch_verifier import BatchVerifier
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources, RootVerifier
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import VerifiedBatch, Verifier
 
 
 class AnyVerifier:

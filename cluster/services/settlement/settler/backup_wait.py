@@ -9,13 +9,13 @@ from pathlib import Path
 from typing import Final, Protocol
 
 from quorumbook.client.record_types.vault_records import BatchRecord
-from quorumbook.cluster.service.backup_progress import (
+from quorumbook.cluster.runtime.service.backup_progress import (
     BackupProgress,
     backup_folders,
     read_progress,
     skipped_until_ns,
 )
-from quorumbook.cluster.settlement.alarms import AheadOfBackupsAlarm, BackupsBehindAlarm
+from quorumbook.cluster.services.settlement.alarms import AheadOfBackupsAlarm, BackupsBehindAlarm
 
 USUAL_S: Final = 60.0
 """A wait that healthy backups may cause. It costs no batch, because one is sealed each minute."""

@@ -9,9 +9,9 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.local.secret_files import make_folder
-from quorumbook.cluster.settlement.settler.checked_files import read_checked, write_checked
-from quorumbook.cluster.settlement.state_tree.root_ledger import Inbox, SealedBatch
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.services.settlement.settler.checked_files import read_checked, write_checked
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import Inbox, SealedBatch
 
 _SUFFIX: Final = ".batch"
 

@@ -5,20 +5,20 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.record_types.vault_records import SignatureRecord, VaultRecord, WholeBatch
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Chain,
     ChainError,
     VaultSettings,
 )
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.settlement.alarms import NoSignerAlarm
-from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
-from quorumbook.cluster.settlement.settler.confirmation_wait import ConfirmationWait
-from quorumbook.cluster.settlement.settler.lateness import Lateness
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
-from quorumbook.cluster.settlement.signers.signatures import SignatureError, signer
-from quorumbook.cluster.settlement.signers.signers import Signer, Vault
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.services.settlement.alarms import NoSignerAlarm
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupWait
+from quorumbook.cluster.services.settlement.settler.confirmation_wait import ConfirmationWait
+from quorumbook.cluster.services.settlement.settler.lateness import Lateness
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import VerifiedBatch, Verifier
+from quorumbook.cluster.services.settlement.signers.signatures import SignatureError, signer
+from quorumbook.cluster.services.settlement.signers.signers import Signer, Vault
 
 RESEND_S: Final = 30.0
 """Time between two checks that the oldest waiting batch still has this replica's signature."""

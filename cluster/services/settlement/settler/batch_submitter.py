@@ -6,18 +6,22 @@ from contextlib import suppress
 from typing import Final, NamedTuple, cast
 
 from quorumbook.client.record_types.vault_records import WholeBatch
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Chain,
     ChainError,
     RefusedError,
     RootChain,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.alarms import DissentAlarm, OutvotedAlarm, VaultRefusesAlarm
-from quorumbook.cluster.settlement.settler.lateness import Lateness
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, Verifier
-from quorumbook.cluster.settlement.signers.signatures import SignatureError, signer
+from quorumbook.cluster.services.settlement.alarms import (
+    DissentAlarm,
+    OutvotedAlarm,
+    VaultRefusesAlarm,
+)
+from quorumbook.cluster.services.settlement.settler.lateness import Lateness
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import VerifiedBatch, Verifier
+from quorumbook.cluster.services.settlement.signers.signatures import SignatureError, signer
 from quorumbook.node.wallet.keccak import keccak
 
 _OVERTAKEN: Final = ("BadSequence", "BadQuorum", "NotPublished")

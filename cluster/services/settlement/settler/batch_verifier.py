@@ -7,13 +7,21 @@ import msgspec
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.vault_chain import Chain, Progress
-from quorumbook.cluster.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm
-from quorumbook.cluster.settlement.ledger.history import complete, take_entries, take_settled
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.saved_ledger import load, save
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, check_vault, header_of
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, Progress
+from quorumbook.cluster.services.settlement.alarms import OtherBatchAlarm, OtherHistoryAlarm
+from quorumbook.cluster.services.settlement.ledger.history import (
+    complete,
+    take_entries,
+    take_settled,
+)
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.saved_ledger import load, save
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import (
+    VerifiedBatch,
+    check_vault,
+    header_of,
+)
 
 SAVE_EVERY: Final = 100
 """Batches between two savings of the ledger."""

@@ -3,9 +3,9 @@
 import math
 from typing import Final
 
-from quorumbook.cluster.chain.gas_reserve import GasReserve
-from quorumbook.cluster.chain.watched_chain import WatchedChain
-from quorumbook.cluster.settlement.alarms import ProvidersDifferAlarm, UsdcRefusesAlarm
+from quorumbook.cluster.runtime.chain.gas_reserve import GasReserve
+from quorumbook.cluster.runtime.chain.watched_chain import WatchedChain
+from quorumbook.cluster.services.settlement.alarms import ProvidersDifferAlarm, UsdcRefusesAlarm
 
 
 class ChainChecks:

@@ -8,17 +8,17 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Chain,
     Depth,
     Entry,
     Progress,
     UnconfirmedError,
 )
-from quorumbook.cluster.chain.vault_versions import Contract
-from quorumbook.cluster.settlement.alarms import (
+from quorumbook.cluster.runtime.chain.vault_versions import Contract
+from quorumbook.cluster.services.settlement.alarms import (
     BatchInPartsAlarm,
     ForeignBatchAlarm,
     FrozenAlarm,
@@ -26,10 +26,10 @@ from quorumbook.cluster.settlement.alarms import (
     OtherHistoryAlarm,
     WrongOwnerAlarm,
 )
-from quorumbook.cluster.settlement.ledger.history import ENTRIES_AT_ONCE
-from quorumbook.cluster.settlement.old_vaults.part_verifier import PartVerifier
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import Verifier, check_vault
+from quorumbook.cluster.services.settlement.ledger.history import ENTRIES_AT_ONCE
+from quorumbook.cluster.services.settlement.old_vaults.part_verifier import PartVerifier
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import Verifier, check_vault
 from quorumbook.node.domain.vault_commands import INBOX_AHEAD
 
 _HURRY_S: Final = 5.0

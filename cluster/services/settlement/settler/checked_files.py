@@ -6,7 +6,7 @@ from typing import Final, TypeVar
 import msgspec
 from blake3 import blake3
 
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 _CHECKSUM_SIZE: Final = 32
 _Record = TypeVar("_Record", bound=msgspec.Struct)

@@ -8,9 +8,9 @@ from typing import Final
 
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
-from quorumbook.cluster.settlement.alarms import UnconfirmedAlarm
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch
+from quorumbook.cluster.services.settlement.alarms import UnconfirmedAlarm
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import VerifiedBatch
 
 ALARM_S: Final = 60.0
 """For a wait for the settler's own node, which runs and may have refused the entry."""

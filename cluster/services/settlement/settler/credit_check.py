@@ -7,10 +7,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.watched_chain import Inbox, InboxHash
-from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.watched_chain import Inbox, InboxHash
+from quorumbook.cluster.services.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 CLOCK_MARGIN_S: Final = 10.0
 """By so much, the chain's clock may be ahead of this machine's."""

@@ -5,10 +5,10 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.watched_chain import Inbox
-from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.runtime.chain.watched_chain import Inbox
+from quorumbook.cluster.services.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 LOOK_S: Final = 2.0
 """Time between two requests for the length of the inbox."""

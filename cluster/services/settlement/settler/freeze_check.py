@@ -5,8 +5,8 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import Chain, ChainError
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.runtime.chain.vault_chain import Chain, ChainError
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 AGAIN_S: Final = 60.0
 """A confirmed freeze is checked again after this time, because the chain may remove its block."""

@@ -6,9 +6,9 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client.errors import ClientError
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.watched_chain import Inbox
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.watched_chain import Inbox
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
 LOOK_S: Final = 1.0
 """On a development chain, a deposit needs this long to become safe anyway."""

@@ -7,10 +7,10 @@ from prometheus_client import ProcessCollector
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
-from quorumbook.cluster.service.metric_tables import counters, gauges
-from quorumbook.cluster.service.probe import NO_CHAIN_YET
-from quorumbook.cluster.settlement.alarms import Alarm
-from quorumbook.cluster.settlement.settler.settler import Settler
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.probe import NO_CHAIN_YET
+from quorumbook.cluster.services.settlement.alarms import Alarm
+from quorumbook.cluster.services.settlement.settler.settler import Settler
 
 PREFIX: Final = "quorumbook_settler"
 

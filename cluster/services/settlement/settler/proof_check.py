@@ -5,9 +5,9 @@ Otherwise a difference between the tree and the contract would show only after a
 
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import RootChain
-from quorumbook.cluster.settlement.alarms import BadDataAlarm
-from quorumbook.cluster.settlement.settler.verifier import Verifier
+from quorumbook.cluster.runtime.chain.vault_chain import RootChain
+from quorumbook.cluster.services.settlement.alarms import BadDataAlarm
+from quorumbook.cluster.services.settlement.settler.verifier import Verifier
 
 
 class ProofCheck:

@@ -10,7 +10,7 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
 from quorumbook.node.confirmation.saved import read_saved
 

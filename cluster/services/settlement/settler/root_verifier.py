@@ -8,8 +8,8 @@ from typing import Any, Final, NamedTuple
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord, WholeBatch
-from quorumbook.cluster.chain.payload import read
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import read
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Batch,
     ChainError,
     Header,
@@ -17,7 +17,7 @@ from quorumbook.cluster.chain.vault_chain import (
     RefusedError,
     RootChain,
 )
-from quorumbook.cluster.settlement.alarms import (
+from quorumbook.cluster.services.settlement.alarms import (
     Alarm,
     BadDataAlarm,
     BatchLostAlarm,
@@ -25,16 +25,20 @@ from quorumbook.cluster.settlement.alarms import (
     BatchRefusedAlarm,
     OtherBatchAlarm,
 )
-from quorumbook.cluster.settlement.ledger.history import settled_batches, take_entries
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles, SavedBatch
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.settler.verifier import VerifiedBatch, check_vault, header_of
-from quorumbook.cluster.settlement.state_tree import root_payload
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.root_ledger import RootLedger, SealedBatch
-from quorumbook.cluster.settlement.state_tree.solvency import SolvencyError
-from quorumbook.cluster.settlement.state_tree.tree import Proof, StateTree
+from quorumbook.cluster.services.settlement.ledger.history import settled_batches, take_entries
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles, SavedBatch
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.settler.verifier import (
+    VerifiedBatch,
+    check_vault,
+    header_of,
+)
+from quorumbook.cluster.services.settlement.state_tree import root_payload
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import RootLedger, SealedBatch
+from quorumbook.cluster.services.settlement.state_tree.solvency import SolvencyError
+from quorumbook.cluster.services.settlement.state_tree.tree import Proof, StateTree
 
 _LOOK_BACK: Final = 50
 """Batches in one step of the search for the last whole state."""

@@ -7,8 +7,8 @@ later, and the operators' keys count for nothing from then on.
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.chain.vault_chain import Chain
-from quorumbook.cluster.settlement.alarms import UnannouncedKeysAlarm
+from quorumbook.cluster.runtime.chain.vault_chain import Chain
+from quorumbook.cluster.services.settlement.alarms import UnannouncedKeysAlarm
 
 
 def announce(file: Path, digest: bytes) -> None:

@@ -10,26 +10,26 @@ import structlog
 
 from quorumbook.client import Client, load_key
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.chain.lookups.freeze import confirming_urls
-from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
-from quorumbook.cluster.local.deployment import GENESIS_CLUSTER_ID
-from quorumbook.cluster.service.running import until_stopped
-from quorumbook.cluster.service.traces import exporting_traces
-from quorumbook.cluster.settlement.settler import idling
-from quorumbook.cluster.settlement.settler.backup_wait import BackupFolders, BackupWait
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
-from quorumbook.cluster.settlement.settler.metrics import GasPrice, SettlerMetrics
-from quorumbook.cluster.settlement.settler.replica_keys_copy import keep_replica_keys
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.settler import (
+from quorumbook.cluster.runtime.chain.lookups.freeze import confirming_urls
+from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.runtime.local.deployment import GENESIS_CLUSTER_ID
+from quorumbook.cluster.runtime.service.running import until_stopped
+from quorumbook.cluster.runtime.service.traces import exporting_traces
+from quorumbook.cluster.services.settlement.settler import idling
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupFolders, BackupWait
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles
+from quorumbook.cluster.services.settlement.settler.metrics import GasPrice, SettlerMetrics
+from quorumbook.cluster.services.settlement.settler.replica_keys_copy import keep_replica_keys
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.settler import (
     PollIntervals,
     Settler,
     SettlerMachine,
     SettlerSettings,
 )
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.venue_client import SdkVenueClient
-from quorumbook.cluster.settlement.signers.key_signers import open_signer, private_key
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
+from quorumbook.cluster.services.settlement.settler.venue_client import SdkVenueClient
+from quorumbook.cluster.services.settlement.signers.key_signers import open_signer, private_key
 from quorumbook.config import ConfigError, NodeConfig, SettlerConfig, fast_deposits, load_node
 from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.addresses import AddressError, parse_address

@@ -10,29 +10,29 @@ import msgspec
 import structlog
 
 from quorumbook.client.errors import ClientError
-from quorumbook.cluster.chain.recent_chain import RecentChain
-from quorumbook.cluster.chain.vault_chain import ChainError, Depth, GasTooExpensiveError
-from quorumbook.cluster.chain.watched_chain import WatchedChain
-from quorumbook.cluster.service.steps import CHAIN_STUCK_SECONDS, watched_step
-from quorumbook.cluster.settlement.alarms import Alarm, NoSignerAlarm, RemovedEntryAlarm
-from quorumbook.cluster.settlement.settler.any_verifier import AnyVerifier
-from quorumbook.cluster.settlement.settler.backup_wait import BackupWait
-from quorumbook.cluster.settlement.settler.batch_signer import BatchSigner
-from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
-from quorumbook.cluster.settlement.settler.chain_checks import ChainChecks
-from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
-from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
-from quorumbook.cluster.settlement.settler.fast_deposits import LOOK_S, FastDeposits
-from quorumbook.cluster.settlement.settler.freeze_check import FreezeCheck
-from quorumbook.cluster.settlement.settler.idling import Idling
-from quorumbook.cluster.settlement.settler.proof_check import ProofCheck
-from quorumbook.cluster.settlement.settler.root_verifier import Resources
-from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.settlement.settler.transaction_log import TransactionLog
-from quorumbook.cluster.settlement.settler.venue_client import VenueClient
-from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
-from quorumbook.cluster.settlement.signers.signers import Signer, SignerError
+from quorumbook.cluster.runtime.chain.recent_chain import RecentChain
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, Depth, GasTooExpensiveError
+from quorumbook.cluster.runtime.chain.watched_chain import WatchedChain
+from quorumbook.cluster.runtime.service.steps import CHAIN_STUCK_SECONDS, watched_step
+from quorumbook.cluster.services.settlement.alarms import Alarm, NoSignerAlarm, RemovedEntryAlarm
+from quorumbook.cluster.services.settlement.settler.any_verifier import AnyVerifier
+from quorumbook.cluster.services.settlement.settler.backup_wait import BackupWait
+from quorumbook.cluster.services.settlement.settler.batch_signer import BatchSigner
+from quorumbook.cluster.services.settlement.settler.batch_submitter import BatchSubmitter
+from quorumbook.cluster.services.settlement.settler.chain_checks import ChainChecks
+from quorumbook.cluster.services.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.services.settlement.settler.credit_check import CreditCheck
+from quorumbook.cluster.services.settlement.settler.fast_deposits import LOOK_S, FastDeposits
+from quorumbook.cluster.services.settlement.settler.freeze_check import FreezeCheck
+from quorumbook.cluster.services.settlement.settler.idling import Idling
+from quorumbook.cluster.services.settlement.settler.proof_check import ProofCheck
+from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
+from quorumbook.cluster.services.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
+from quorumbook.cluster.services.settlement.settler.transaction_log import TransactionLog
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
+from quorumbook.cluster.services.settlement.signers.remote_signer import RemoteSigner
+from quorumbook.cluster.services.settlement.signers.signers import Signer, SignerError
 from quorumbook.config.settler import Deposits
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
 

@@ -8,7 +8,7 @@ import structlog
 
 from quorumbook.client import Client
 from quorumbook.client.errors import KeyFileError, LoginRefusedError, RejectedError
-from quorumbook.cluster.settlement.alarms import CannotHaltAlarm
+from quorumbook.cluster.services.settlement.alarms import CannotHaltAlarm
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Role
 
 _log = structlog.get_logger()

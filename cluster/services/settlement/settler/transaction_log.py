@@ -8,8 +8,8 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.watched_chain import Transaction, WatchedChain
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.watched_chain import Transaction, WatchedChain
 from quorumbook.node.telemetry.otlp import INTERNAL, SPAN_ID_SIZE, Span
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
 from quorumbook.node.telemetry.traced_fills import span_of_batch

@@ -5,10 +5,10 @@ from typing import Protocol
 import msgspec
 
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
-from quorumbook.cluster.chain.vault_chain import Header, Progress, VaultSettings
-from quorumbook.cluster.settlement.alarms import WrongVaultAlarm, WrongVersionAlarm
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.state_tree.tree import Proof
+from quorumbook.cluster.runtime.chain.vault_chain import Header, Progress, VaultSettings
+from quorumbook.cluster.services.settlement.alarms import WrongVaultAlarm, WrongVersionAlarm
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.state_tree.tree import Proof
 
 
 class VerifiedBatch(msgspec.Struct, frozen=True):

@@ -4,13 +4,16 @@ import json
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.local import secret_files
-from quorumbook.cluster.settlement.signers.recovery_words import key_of_words, looks_like_words
-from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
-from quorumbook.cluster.settlement.signers.signatures import address, sign
-from quorumbook.cluster.settlement.signers.signers import Signer, SignerError, Vault
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.runtime.local import secret_files
+from quorumbook.cluster.services.settlement.signers.recovery_words import (
+    key_of_words,
+    looks_like_words,
+)
+from quorumbook.cluster.services.settlement.signers.remote_signer import RemoteSigner
+from quorumbook.cluster.services.settlement.signers.signatures import address, sign
+from quorumbook.cluster.services.settlement.signers.signers import Signer, SignerError, Vault
 from quorumbook.config import key_files
 from quorumbook.config.secp256k1 import PrivateKey
 

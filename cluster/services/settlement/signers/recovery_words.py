@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
 _COUNTS: Final = (12, 15, 18, 21, 24)
 _NUMBERED: Final = re.compile(r"(\d+)\W*([^\W\d]+)")

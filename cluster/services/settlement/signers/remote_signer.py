@@ -10,8 +10,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.settlement.signers.signers import SignerError, Vault
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.services.settlement.signers.signers import SignerError, Vault
 from quorumbook.node.wallet.keccak import keccak
 
 LINE_BYTES_MAX: Final = 4_096

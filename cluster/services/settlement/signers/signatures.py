@@ -1,6 +1,6 @@
 """Signing as the vault's replicas do, and the quorum that it counts."""
 
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.wallet.signature import (
     SIGNATURE_SIZE,

@@ -8,9 +8,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.local import secret_files
-from quorumbook.cluster.settlement.signers.remote_signer import Request
-from quorumbook.cluster.settlement.signers.signers import SignerError, Vault
+from quorumbook.cluster.runtime.local import secret_files
+from quorumbook.cluster.services.settlement.signers.remote_signer import Request
+from quorumbook.cluster.services.settlement.signers.signers import SignerError, Vault
 
 _LOCK_WAIT_S: Final = 5
 _FREE_BYTES: Final = 128 << 10

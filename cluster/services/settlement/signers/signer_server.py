@@ -13,17 +13,17 @@ from typing import Final
 import msgspec
 import structlog
 
-from quorumbook.cluster.chain.typed_data import digest_by_hash, domain_separator
-from quorumbook.cluster.service.log_rotation import reopen_on_signal
-from quorumbook.cluster.settlement.signers.remote_signer import (
+from quorumbook.cluster.runtime.chain.typed_data import digest_by_hash, domain_separator
+from quorumbook.cluster.runtime.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.services.settlement.signers.remote_signer import (
     LINE_BYTES_MAX,
     Answer,
     Greeting,
     Request,
 )
-from quorumbook.cluster.settlement.signers.signatures import address, sign
-from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.services.settlement.signers.signatures import address, sign
+from quorumbook.cluster.services.settlement.signers.signed_batches import SignedBatches
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.stop_signals import stopping_with
 

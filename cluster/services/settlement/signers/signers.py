@@ -2,7 +2,7 @@
 
 from typing import NamedTuple, Protocol
 
-from quorumbook.cluster.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_chain import Header
 
 
 class SignerError(Exception):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from struct import Struct
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
 
 CHUNK_MAX: Final = 90_000
 """Bytes, with the header. A transaction on Arbitrum One may have 95,000."""

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from typing import Final
 
-from quorumbook.cluster.chain.payload import NO_FALLBACK
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.state_tree.chunks import Body, cut, join
-from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, Difference
-from quorumbook.cluster.settlement.state_tree.varints import Reader, Writer
+from quorumbook.cluster.runtime.chain.payload import NO_FALLBACK
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.state_tree.chunks import Body, cut, join
+from quorumbook.cluster.services.settlement.state_tree.difference import NUMBER_MAX, Difference
+from quorumbook.cluster.services.settlement.state_tree.varints import Reader, Writer
 
 _POOL_MARKETS_MAX: Final = 2**16 - 1
 """The vault counts a pool's markets in 16 bits."""

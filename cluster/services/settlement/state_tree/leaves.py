@@ -8,9 +8,9 @@ from itertools import starmap
 from struct import Struct
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.state_tree.merkle import MerkleTree
-from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.state_tree.merkle import MerkleTree
+from quorumbook.cluster.services.settlement.state_tree.state import State
 from quorumbook.node.wallet.keccak import keccak
 
 PAIRS_MAX: Final = 128

@@ -3,12 +3,12 @@
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 
-from quorumbook.cluster.chain.payload import NO_FALLBACK, Payload
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, RETURNED, Entry
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.state_tree.difference import Difference
-from quorumbook.cluster.settlement.state_tree.state import PoolState, State
+from quorumbook.cluster.runtime.chain.payload import NO_FALLBACK, Payload
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, RETURNED, Entry
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.state_tree.difference import Difference
+from quorumbook.cluster.services.settlement.state_tree.state import PoolState, State
 
 
 class Netting:

@@ -6,19 +6,19 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.chain.payload import Amounts, Payload
-from quorumbook.cluster.chain.vault_chain import Entry, Header, VaultSettings
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.pools import Market, Pool
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.state_tree import root_payload
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.netting import Netting
-from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload
-from quorumbook.cluster.settlement.state_tree.solvency import check_solvency
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.runtime.chain.payload import Amounts, Payload
+from quorumbook.cluster.runtime.chain.vault_chain import Entry, Header, VaultSettings
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.services.settlement.ledger.pools import Market, Pool
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.state_tree import root_payload
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.netting import Netting
+from quorumbook.cluster.services.settlement.state_tree.root_payload import Payment, RootPayload
+from quorumbook.cluster.services.settlement.state_tree.solvency import check_solvency
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.node.wallet.keccak import keccak
 
 # All settlers must sign the same bytes, so they must agree on these four.

@@ -4,7 +4,7 @@ import struct
 from struct import Struct
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
 
 _HEAD: Final = Struct(">?I")
 _COUNT: Final = Struct(">H")

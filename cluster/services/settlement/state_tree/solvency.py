@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from quorumbook.cluster.settlement.ledger.pools import PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.state_tree.difference import Difference
-from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.ledger.pools import PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.state_tree.difference import Difference
+from quorumbook.cluster.services.settlement.state_tree.state import State
 
 
 class SolvencyError(Exception):

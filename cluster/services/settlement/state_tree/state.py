@@ -6,10 +6,10 @@ from typing import Final, NamedTuple, Self
 
 import msgspec
 
-from quorumbook.cluster.chain.payload import NO_FALLBACK
-from quorumbook.cluster.settlement.ledger.pools import HELD_MAX, PRICE_SCALE
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH, LANE_MAX, LANE_MIN
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.runtime.chain.payload import NO_FALLBACK
+from quorumbook.cluster.services.settlement.ledger.pools import HELD_MAX, PRICE_SCALE
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH, LANE_MAX, LANE_MIN
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
 
 _DATE_MAX: Final = 2**40 - 1
 

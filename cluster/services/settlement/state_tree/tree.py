@@ -3,18 +3,22 @@
 from collections.abc import Sequence
 from typing import Final, NamedTuple, Self
 
-from quorumbook.cluster.settlement.state_tree.chunks import is_whole_state
-from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, DataError, Difference
-from quorumbook.cluster.settlement.state_tree.encoding import decode
-from quorumbook.cluster.settlement.state_tree.leaves import (
+from quorumbook.cluster.services.settlement.state_tree.chunks import is_whole_state
+from quorumbook.cluster.services.settlement.state_tree.difference import (
+    NUMBER_MAX,
+    DataError,
+    Difference,
+)
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode
+from quorumbook.cluster.services.settlement.state_tree.leaves import (
     AccountLeaf,
     PoolLeaf,
     account_hash,
     account_leaves,
     pool_leaf,
 )
-from quorumbook.cluster.settlement.state_tree.merkle import MerkleTree, root_from
-from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.merkle import MerkleTree, root_from
+from quorumbook.cluster.services.settlement.state_tree.state import State
 
 _POOLS_AT: Final = NUMBER_MAX + 1
 """An account's place is its number. A pool's is this plus its number."""

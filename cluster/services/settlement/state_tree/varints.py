@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from quorumbook.cluster.settlement.state_tree.difference import NUMBER_MAX, DataError
+from quorumbook.cluster.services.settlement.state_tree.difference import NUMBER_MAX, DataError
 
 _BYTES_MAX: Final = 10
 """Enough for the difference of two 64-bit numbers, with its sign."""

@@ -16,8 +16,8 @@ import msgspec
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Row, Transaction
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.local.secret_files import replace
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.runtime.local.secret_files import replace
 
 FILE: Final = "breaks.json"
 READ_SECONDS: Final = 1.0

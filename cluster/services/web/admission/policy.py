@@ -6,15 +6,15 @@ from pathlib import Path
 from typing import Final, NamedTuple, Protocol
 
 from quorumbook.client.queries import Queries
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.admission.block_list import BlockList
-from quorumbook.cluster.web.admission.breaks import Breaks
-from quorumbook.cluster.web.admission.terms import Terms
-from quorumbook.cluster.web.countries import COUNTRIES
-from quorumbook.cluster.web.http.callers import Caller
-from quorumbook.cluster.web.http.headers import Proxies
-from quorumbook.cluster.web.http.problems import Problem, not_found
-from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.admission.block_list import BlockList
+from quorumbook.cluster.services.web.admission.breaks import Breaks
+from quorumbook.cluster.services.web.admission.terms import Terms
+from quorumbook.cluster.services.web.countries import COUNTRIES
+from quorumbook.cluster.services.web.http.callers import Caller
+from quorumbook.cluster.services.web.http.headers import Proxies
+from quorumbook.cluster.services.web.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.settings import WebSettings
 
 _STILL: Final = "You can still cancel orders, sell and withdraw"
 _MESSAGES: Final = {

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.config import ConfigError
 from quorumbook.config.text_files import TextFileError, read_text
 

@@ -12,10 +12,10 @@ from typing import Final
 
 from quorumbook.client import ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
-from quorumbook.cluster.chain.lookups.freeze import Freeze
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.runtime.chain.lookups.freeze import Freeze
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
 from quorumbook.contracts.addresses import checksummed
 
 LATE_SECONDS: Final = 3_600

@@ -11,8 +11,8 @@ from collections.abc import Awaitable, Callable, Hashable, Sequence
 from typing import Final, TypeVar
 
 from quorumbook.client import NotConnectedError
-from quorumbook.cluster.web.fairness.processor import Activity
-from quorumbook.cluster.web.http.problems import OverloadedError
+from quorumbook.cluster.services.web.fairness.processor import Activity
+from quorumbook.cluster.services.web.http.problems import OverloadedError
 
 IN_FLIGHT_MAX: Final = 1_024
 """Commands without a reply. It is the size of the session's window."""

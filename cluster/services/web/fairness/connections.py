@@ -4,7 +4,7 @@ from collections.abc import Callable
 from itertools import chain, islice
 from typing import Final
 
-from quorumbook.cluster.web.fairness.shares import Quota, Share, Shares
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
 
 PROTECTED: Final = 100
 """A client with no more connections than this never loses one to make room for another client."""

@@ -8,10 +8,14 @@ from typing import Final, TypeVar
 from weakref import WeakValueDictionary
 
 from quorumbook.client.history.database import Database, Transaction
-from quorumbook.cluster.catalogue.store import WAIT_SECONDS, Store, too_slow
-from quorumbook.cluster.web.fairness.metering import ANONYMOUS_WRITE_SECONDS, Meter, charged
-from quorumbook.cluster.web.fairness.shares import Share
-from quorumbook.cluster.web.fairness.waits import Stage, note_wait
+from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS, Store, too_slow
+from quorumbook.cluster.services.web.fairness.metering import (
+    ANONYMOUS_WRITE_SECONDS,
+    Meter,
+    charged,
+)
+from quorumbook.cluster.services.web.fairness.shares import Share
+from quorumbook.cluster.services.web.fairness.waits import Stage, note_wait
 
 THREADS_OF_OWNER: Final = 2
 THREADS_OF_ADDRESS: Final = 1

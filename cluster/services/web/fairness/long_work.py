@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from time import thread_time
 from typing import Final, TypeVar
 
-from quorumbook.cluster.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import Meter
 
 STEP_SECONDS: Final = 0.001
 AT_ONCE: Final = 16

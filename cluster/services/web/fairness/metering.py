@@ -12,9 +12,9 @@ from time import monotonic, monotonic_ns, thread_time
 from typing import Any, ClassVar, Final, ParamSpec, TypeVar
 
 from quorumbook.client.history.database import DatabaseUnavailableError
-from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
-from quorumbook.cluster.web.fairness.shares import Quota, Share
-from quorumbook.cluster.web.http.callers import Weight
+from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share
+from quorumbook.cluster.services.web.http.callers import Weight
 
 REFUSAL_SECONDS: Final = 0.001
 """The price of a refused HTTP request. It slows down a client that ignores `Retry-After`."""

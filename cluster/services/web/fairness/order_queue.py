@@ -10,7 +10,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Hashable
 from typing import Final
 
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.problems import Problem
 
 OWNERS_A_ROUND: Final = 8
 _OWNERS_A_LONG_ROUND: Final = 3

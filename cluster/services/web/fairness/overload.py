@@ -6,9 +6,9 @@ Cancels pass none of these queues.
 from collections.abc import Callable, Hashable
 from typing import Final
 
-from quorumbook.cluster.web.fairness.order_queue import OrderQueue
-from quorumbook.cluster.web.http.problems import Problem, overloaded
-from quorumbook.cluster.web.http.read_queue import OVERLOADED_SECONDS, ReadQueue
+from quorumbook.cluster.services.web.fairness.order_queue import OrderQueue
+from quorumbook.cluster.services.web.http.problems import Problem, overloaded
+from quorumbook.cluster.services.web.http.read_queue import OVERLOADED_SECONDS, ReadQueue
 
 
 class Overload:

@@ -8,8 +8,8 @@ from typing import Final
 
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
-from quorumbook.cluster.web.fairness.shares import Quota, Share, Shares
-from quorumbook.cluster.web.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
+from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
 from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
 

@@ -14,7 +14,7 @@ from collections.abc import Callable, Hashable
 from functools import partial
 from typing import Final
 
-from quorumbook.cluster.web.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
 from quorumbook.node.round_robin import RoundRobin
 
 DEBT_SECONDS_MAX: Final = 1.0

@@ -9,10 +9,10 @@ from collections.abc import Callable, Hashable
 from time import monotonic_ns
 from typing import Final
 
-from quorumbook.cluster.web.fairness.metering import QUERY_SECONDS, Meter
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor, note_wait
-from quorumbook.cluster.web.http.callers import Weight
-from quorumbook.cluster.web.http.problems import OverloadedError
+from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
+from quorumbook.cluster.services.web.http.callers import Weight
+from quorumbook.cluster.services.web.http.problems import OverloadedError
 from quorumbook.node.protocol.messages import MAX_QUERIES
 from quorumbook.node.round_robin import RoundRobin
 

@@ -13,11 +13,11 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Final
 
-from quorumbook.cluster.web.fairness.processor import Activity, ProcessorShare
-from quorumbook.cluster.web.fairness.token_bucket import Rate, TokenBucket
-from quorumbook.cluster.web.http.callers import Caller
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.settings import RateSettings
+from quorumbook.cluster.services.web.fairness.processor import Activity, ProcessorShare
+from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.cluster.services.web.http.callers import Caller
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.settings import RateSettings
 
 KNOWN_MAX: Final = 100_000
 """Clients. One that comes back after so many others begins with full quotas."""

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from time import thread_time
 from typing import Final
 
-from quorumbook.cluster.web.fairness.connections import Slot
+from quorumbook.cluster.services.web.fairness.connections import Slot
 
 _STEP_SECONDS: Final = 0.000_5
 """After so much parsing, the rest waits for the next round of the event loop."""

@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Callable
 from typing import Final
 
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.problems import Problem
 
 WAIT_SECONDS: Final = 0.5
 """The longest wait of a cancel. Earlier orders that are still not sent then are refused."""

@@ -6,7 +6,7 @@ from itertools import pairwise
 from time import monotonic_ns
 from typing import Final
 
-from quorumbook.cluster.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import Meter
 
 WAITS_MAX: Final = 256
 """Of one request. The time of further waits counts as `Stage.WEB`."""

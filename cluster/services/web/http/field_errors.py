@@ -5,7 +5,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
 
 _LIMITS: Final = (
     (r"Expected `array` of length <= (\d+)", "give at most {number} entries in {field}"),

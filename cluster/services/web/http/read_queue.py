@@ -10,7 +10,7 @@ from collections import OrderedDict, deque
 from collections.abc import Callable, Hashable
 from typing import Final
 
-from quorumbook.cluster.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.http.problems import Problem, refused
 
 WAIT_SECONDS: Final = 0.5
 """Of this process's processor time: a pause of the whole machine is no overload."""

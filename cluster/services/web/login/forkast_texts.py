@@ -8,10 +8,10 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client.history.database import ConstraintError
-from quorumbook.cluster.web.http.callers import Access
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.permissions import Permissions
-from quorumbook.cluster.web.login.tables import LASTING_SUFFIX, LOGINS, Login
+from quorumbook.cluster.services.web.http.callers import Access
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.permissions import Permissions
+from quorumbook.cluster.services.web.login.tables import LASTING_SUFFIX, LOGINS, Login
 
 TEXTS: Final = range(1, 100)
 """The numbers with which a wallet tells its texts apart."""

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.key_uses import add_key
-from quorumbook.cluster.web.login.tables import ApiKey, batches
+from quorumbook.cluster.runtime.catalogue.key_uses import add_key
+from quorumbook.cluster.services.web.login.tables import ApiKey, batches
 
 NEW_A_DAY: Final = 5
 """Times the quota. Revoked keys stay in the database, so replacing keys is limited too."""

@@ -11,8 +11,8 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.client.history.database import Row, Transaction, WaitLimits, open_database
-from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA, now_ms
-from quorumbook.cluster.web.login.tables import (
+from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA, now_ms
+from quorumbook.cluster.services.web.login.tables import (
     LOGIN_SECONDS,
     LOGINS,
     Permission,

@@ -18,16 +18,20 @@ from cryptography.hazmat.primitives.hmac import HMAC
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import ConstraintError, DatabaseError
-from quorumbook.cluster.catalogue.store import WAIT_SECONDS, now_ms
-from quorumbook.cluster.web.fairness.shares import Quota, Shares
-from quorumbook.cluster.web.http.callers import Access, Caller, Weight
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
-from quorumbook.cluster.web.login import seals
-from quorumbook.cluster.web.login.key_quota import KeysFullError, TooManyKeysError, check_key_quota
-from quorumbook.cluster.web.login.permissions import Permissions
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.login.stream_watch import StreamWatch
-from quorumbook.cluster.web.login.tables import (
+from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS, now_ms
+from quorumbook.cluster.services.web.fairness.shares import Quota, Shares
+from quorumbook.cluster.services.web.http.callers import Access, Caller, Weight
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, refused
+from quorumbook.cluster.services.web.login import seals
+from quorumbook.cluster.services.web.login.key_quota import (
+    KeysFullError,
+    TooManyKeysError,
+    check_key_quota,
+)
+from quorumbook.cluster.services.web.login.permissions import Permissions
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.login.stream_watch import StreamWatch
+from quorumbook.cluster.services.web.login.tables import (
     KEYS,
     LOGIN_SECONDS,
     LOGINS,
@@ -37,8 +41,8 @@ from quorumbook.cluster.web.login.tables import (
     Table,
     slot_of,
 )
-from quorumbook.cluster.web.login.unused_keys import UnusedKeys
-from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.cluster.services.web.login.unused_keys import UnusedKeys
+from quorumbook.cluster.services.web.venue.owners import Owners
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
 COOKIE: Final = "quorumbook_login"

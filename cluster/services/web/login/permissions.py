@@ -17,10 +17,10 @@ from quorumbook.client.history.database import (
     Row,
     Transaction,
 )
-from quorumbook.cluster.catalogue.change_log import read_changes, remove_old_changes
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.web.login.local_copy import FILE, LocalCopy
-from quorumbook.cluster.web.login.tables import (
+from quorumbook.cluster.runtime.catalogue.change_log import read_changes, remove_old_changes
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.services.web.login.local_copy import FILE, LocalCopy
+from quorumbook.cluster.services.web.login.tables import (
     KEYS,
     LOGINS,
     ApiKey,
@@ -28,7 +28,7 @@ from quorumbook.cluster.web.login.tables import (
     Table,
     remove_old_logins,
 )
-from quorumbook.cluster.web.settings import WebSettings
+from quorumbook.cluster.services.web.settings import WebSettings
 
 COMPARE_SECONDS: Final = 1.0
 _COMPARE_ALL_MS: Final = 600_000

@@ -13,8 +13,8 @@ import msgspec
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.web.http.callers import Caller
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.services.web.http.callers import Caller
 
 KEPT: Final = 100
 """For each approval, the newest."""

@@ -7,8 +7,8 @@ So it needs no column, and every copy and backup of a key has it. It covers all 
 import hmac
 from typing import Final
 
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.login.tables import ApiKey, Login
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.login.tables import ApiKey, Login
 
 RULES: Final = 4
 """From these rules on, new rows are sealed. Before, processes that know no seals may still run."""

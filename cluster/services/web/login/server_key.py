@@ -8,7 +8,7 @@ from typing import Final
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.hmac import HMAC
 
-from quorumbook.cluster.local.secret_files import create, make_folder
+from quorumbook.cluster.runtime.local.secret_files import create, make_folder
 from quorumbook.config import key_files
 
 _SIZE: Final = 32

@@ -7,8 +7,8 @@ from functools import partial
 from typing import Final
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.callers import Caller
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.callers import Caller
+from quorumbook.cluster.services.web.http.problems import Problem
 
 CHECK_SECONDS: Final = 2.0
 _AT_ONCE: Final = 500

@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue.key_uses import write_uses
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.web.login.permissions import Permissions
-from quorumbook.cluster.web.login.tables import KEYS, ApiKey, slot_of
+from quorumbook.cluster.runtime.catalogue.key_uses import write_uses
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.services.web.login.permissions import Permissions
+from quorumbook.cluster.services.web.login.tables import KEYS, ApiKey, slot_of
 
 UNUSED_MS: Final = 86_400_000
 """A key counts as in use for this long after its last request or stream."""

@@ -8,9 +8,9 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue import key_wallets
-from quorumbook.cluster.catalogue.store import Store, now_ms
-from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.cluster.runtime.catalogue import key_wallets
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
+from quorumbook.cluster.services.web.venue.owners import Owners
 from quorumbook.node.domain import since
 
 EMPTY_KEPT_MS: Final = 30 * 86_400_000

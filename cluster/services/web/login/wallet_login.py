@@ -6,9 +6,9 @@ from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.site.settings import DEFAULT_NAME
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.site.settings import DEFAULT_NAME
 from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 from quorumbook.node.wallet.keccak import keccak
 from quorumbook.node.wallet.signature import V_FIRST, SignatureError, signer

@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
     SCHEMA,
     Request,
@@ -15,10 +15,10 @@ from quorumbook.cluster.catalogue.moderation_tables import (
     requests_by,
     role_of,
 )
-from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.catalogue.questions import NewQuestion
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.runtime.catalogue.play_tables import read_settings
+from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.views.amounts import money_text
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, NANOSECONDS_PER_SECOND
 
 DAYS: Final = 30

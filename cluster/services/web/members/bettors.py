@@ -5,7 +5,7 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
-from quorumbook.cluster.catalogue.refunds import MEMBER_ACCOUNTS
+from quorumbook.cluster.runtime.catalogue.refunds import MEMBER_ACCOUNTS
 
 POSITIONS_READ: Final = 500
 

@@ -4,16 +4,21 @@ from collections.abc import Collection
 from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import moderation_tables, play_tables
-from quorumbook.cluster.catalogue.member_tables import SCHEMA, set_state, state_of
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, role_of, set_role
-from quorumbook.cluster.catalogue.seasons import begin_season
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.leader_names import note_change, remove_name
-from quorumbook.cluster.web.members.allowances import is_founder, require_gift_allowed
-from quorumbook.cluster.web.members.dismissal import end_unfinished_work, require_rights
-from quorumbook.cluster.web.members.links import add_link, end_access, end_founders_links
-from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.runtime.catalogue import moderation_tables, play_tables
+from quorumbook.cluster.runtime.catalogue.member_tables import SCHEMA, set_state, state_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
+    FOUNDER,
+    Request,
+    role_of,
+    set_role,
+)
+from quorumbook.cluster.runtime.catalogue.seasons import begin_season
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.leader_names import note_change, remove_name
+from quorumbook.cluster.services.web.members.allowances import is_founder, require_gift_allowed
+from quorumbook.cluster.services.web.members.dismissal import end_unfinished_work, require_rights
+from quorumbook.cluster.services.web.members.links import add_link, end_access, end_founders_links
+from quorumbook.cluster.services.web.views.amounts import money_text
 
 Change = Literal["ban", "unban", "give", "forget", "appoint", "dismiss"]
 GIFT_MAX: Final = 10**12

@@ -6,12 +6,12 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue.moderation_tables import DECISIONS, REFUND_FROM, Request
-from quorumbook.cluster.catalogue.questions import CHALLENGE_SECONDS_MAX, texts_subject
-from quorumbook.cluster.catalogue.webhook import set_webhook
-from quorumbook.cluster.output.market_table import RESOLVED
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import DECISIONS, REFUND_FROM, Request
+from quorumbook.cluster.runtime.catalogue.questions import CHALLENGE_SECONDS_MAX, texts_subject
+from quorumbook.cluster.runtime.catalogue.webhook import set_webhook
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _MUST_FINISH: Final = frozenset({"ban", "unban", "forget", "suspend"})

@@ -9,12 +9,12 @@ import time
 from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.member_tables import SCHEMA, state_of
-from quorumbook.cluster.catalogue.moderation_tables import add_request, role_of, set_role
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.tables import KEYS, LOGINS
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.member_tables import SCHEMA, state_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import add_request, role_of, set_role
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.tables import KEYS, LOGINS
 
 LinkKind = Literal["device", "recovery", "founder"]
 LASTS_MS: Final[dict[LinkKind, int]] = {

@@ -8,11 +8,11 @@ from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.profits import read_standings
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.catalogue.agent_accounts import AgentAccount, agents_of
-from quorumbook.cluster.catalogue.member_tables import MemberState
-from quorumbook.cluster.catalogue.moderation_tables import Role
-from quorumbook.cluster.catalogue.refunds import refunded_totals
-from quorumbook.cluster.web.leader_names import name_key
+from quorumbook.cluster.runtime.catalogue.agent_accounts import AgentAccount, agents_of
+from quorumbook.cluster.runtime.catalogue.member_tables import MemberState
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Role
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals
+from quorumbook.cluster.services.web.leader_names import name_key
 
 NAMES_SEARCHED: Final = 10_000
 """Among more names than this, a search is sure to find a name only by its beginning."""

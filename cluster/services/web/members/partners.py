@@ -10,7 +10,7 @@ from quorumbook.client.history.event_log import unpack_frames
 from quorumbook.client.history.moments import time_before
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.catalogue.refunds import MEMBER_ACCOUNTS
+from quorumbook.cluster.runtime.catalogue.refunds import MEMBER_ACCOUNTS
 from quorumbook.node.domain.events import ORDER_FILLED
 from quorumbook.node.protocol.messages import EXECUTIONS
 

@@ -6,12 +6,12 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.member_tables import all_inactive_members
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.member_tables import all_inactive_members
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.http.callers import Access, Caller
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.venue.owners import Owners
 
 FOR_STRANGERS: Final = frozenset(
     {

@@ -6,9 +6,9 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.season_totals import PAUSE_SECONDS, save_next_page
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.cluster.runtime.catalogue.season_totals import PAUSE_SECONDS, save_next_page
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.venue.owners import Owners
 
 _IDLE_SECONDS: Final = 5.0
 _log = structlog.get_logger()

@@ -6,19 +6,22 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.moderation_tables import add_request
-from quorumbook.cluster.catalogue.play_tables import Invitation
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.parsing.joiners import without_joiners
-from quorumbook.cluster.web.http.lists import Page, PageQuery
-from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.members.allowances import is_founder, require_invitation_allowed
-from quorumbook.cluster.web.members.dismissal import invitation_label, require_rights
-from quorumbook.cluster.web.moderation.requests import require_founder, require_moderator
-from quorumbook.cluster.web.routes.devices import NewLink
-from quorumbook.cluster.web.routes.session import Ended
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import add_request
+from quorumbook.cluster.runtime.catalogue.play_tables import Invitation
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
+from quorumbook.cluster.services.web.http.lists import Page, PageQuery
+from quorumbook.cluster.services.web.http.problems import invalid, not_found
+from quorumbook.cluster.services.web.members.allowances import (
+    is_founder,
+    require_invitation_allowed,
+)
+from quorumbook.cluster.services.web.members.dismissal import invitation_label, require_rights
+from quorumbook.cluster.services.web.moderation.requests import require_founder, require_moderator
+from quorumbook.cluster.services.web.routes.devices import NewLink
+from quorumbook.cluster.services.web.routes.session import Ended
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 
 operations: Final = Operations("Moderators")
 _INVITATION_MS: Final = 7 * 86_400_000

@@ -6,23 +6,23 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.member_tables import MemberState
-from quorumbook.cluster.catalogue.moderation_tables import Role
-from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.members import changes, listing
-from quorumbook.cluster.web.members.changes import Change, Target
-from quorumbook.cluster.web.members.dismissal import unsettled_in
-from quorumbook.cluster.web.moderation.requests import (
+from quorumbook.cluster.runtime.catalogue.member_tables import MemberState
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Role
+from quorumbook.cluster.services.web.http.lists import Page, PageQuery, paginate
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.members import changes, listing
+from quorumbook.cluster.services.web.members.changes import Change, Target
+from quorumbook.cluster.services.web.members.dismissal import unsettled_in
+from quorumbook.cluster.services.web.moderation.requests import (
     ModerationRequest,
     outcome_of,
     request_id_of,
     require_founder,
     require_moderator,
 )
-from quorumbook.cluster.web.routes.devices import NewLink
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.amounts import (
+from quorumbook.cluster.services.web.routes.devices import NewLink
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.amounts import (
     MONEY_PLACES,
     Amount,
     AmountError,

@@ -9,28 +9,28 @@ from msgspec import Meta
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue.moderation_tables import Request
-from quorumbook.cluster.catalogue.questions import (
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
+from quorumbook.cluster.runtime.catalogue.questions import (
     all_subjects,
     has_parts,
     is_about,
     subject_of,
     texts_subject,
 )
-from quorumbook.cluster.catalogue.tables import Kind
-from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.web.fairness.long_work import parts_of
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.members.bettors import count_bettors
-from quorumbook.cluster.web.members.changes import left_of_gift
-from quorumbook.cluster.web.moderation.requests import EditedField, find_event, person_name
-from quorumbook.cluster.web.routes.play import require_play_money
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.order_views import Outcome
+from quorumbook.cluster.runtime.catalogue.tables import Kind
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.web.fairness.long_work import parts_of
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.members.bettors import count_bettors
+from quorumbook.cluster.services.web.members.changes import left_of_gift
+from quorumbook.cluster.services.web.moderation.requests import EditedField, find_event, person_name
+from quorumbook.cluster.services.web.routes.play import require_play_money
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import Outcome
 
 operations: Final = Operations("Play money")
 PAGE: Final = 20

@@ -7,8 +7,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.catalogue.moderation_tables import requests_about
-from quorumbook.cluster.catalogue.questions import (
+from quorumbook.cluster.runtime.catalogue.moderation_tables import requests_about
+from quorumbook.cluster.runtime.catalogue.questions import (
     NewQuestion,
     QuestionEdit,
     QuestionPart,
@@ -17,17 +17,17 @@ from quorumbook.cluster.catalogue.questions import (
     subject_of,
     texts_subject,
 )
-from quorumbook.cluster.catalogue.tables import write_picture
-from quorumbook.cluster.parsing.titles import name_key
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.moderation.requests import (
+from quorumbook.cluster.runtime.catalogue.tables import write_picture
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.moderation.requests import (
     ModerationRequest,
     find_event,
     require_moderator,
     submit,
 )
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.site.pictures import small_picture
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.site.pictures import small_picture
 
 operations: Final = Operations("Moderators")
 _ONE: Final = "/v1/moderation/questions/{event:int}"

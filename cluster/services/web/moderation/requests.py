@@ -12,22 +12,27 @@ from msgspec import Meta
 
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue.member_tables import state_of
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request, Role, State
-from quorumbook.cluster.catalogue.questions import NewQuestion, Number, all_subjects, texts_subject
-from quorumbook.cluster.catalogue.tables import Kind
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, not_found
-from quorumbook.cluster.web.members.allowances import (
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue.member_tables import state_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER, Request, Role, State
+from quorumbook.cluster.runtime.catalogue.questions import (
+    NewQuestion,
+    Number,
+    all_subjects,
+    texts_subject,
+)
+from quorumbook.cluster.runtime.catalogue.tables import Kind
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, invalid, not_found
+from quorumbook.cluster.services.web.members.allowances import (
     require_liquidity_allowed,
     require_refund_allowed,
 )
-from quorumbook.cluster.web.members.changes import left_of_gift
-from quorumbook.cluster.web.members.dismissal import require_rights
-from quorumbook.cluster.web.routes.play import require_play_money
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.trading.acting import is_stopped
+from quorumbook.cluster.services.web.members.changes import left_of_gift
+from quorumbook.cluster.services.web.members.dismissal import require_rights
+from quorumbook.cluster.services.web.routes.play import require_play_money
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.trading.acting import is_stopped
 
 operations: Final = Operations("Moderators")
 ANSWER_SECONDS: Final = 5.0

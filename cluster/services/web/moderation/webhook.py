@@ -6,13 +6,13 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.catalogue.moderation_tables import add_request
-from quorumbook.cluster.catalogue.webhook import is_of_chat, read_webhook, set_webhook
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.members.dismissal import require_rights
-from quorumbook.cluster.web.moderation.requests import require_founder
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.settings import origin_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import add_request
+from quorumbook.cluster.runtime.catalogue.webhook import is_of_chat, read_webhook, set_webhook
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.members.dismissal import require_rights
+from quorumbook.cluster.services.web.moderation.requests import require_founder
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.settings import origin_of
 
 operations: Final = Operations("Moderators")
 

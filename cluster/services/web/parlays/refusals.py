@@ -7,8 +7,8 @@ from typing import Final
 from quorumbook.client import RejectedError
 from quorumbook.client.errors import LegRejectedError
 from quorumbook.client.event_types.private_events import ParlayDeclined
-from quorumbook.cluster.catalogue.parlay_prices import ParlayRefusedError, Reason
-from quorumbook.cluster.web.http.problems import Problem, explain, problem_of
+from quorumbook.cluster.runtime.catalogue.parlay_prices import ParlayRefusedError, Reason
+from quorumbook.cluster.services.web.http.problems import Problem, explain, problem_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import DeclineReason
 

@@ -10,27 +10,33 @@ from msgspec import Meta
 
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
-from quorumbook.cluster.catalogue import parlay_prices as prices
-from quorumbook.cluster.catalogue.parlay_legs import Offer
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page, PageQuery, paginate
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.parlays import views
-from quorumbook.cluster.web.parlays.refusals import naming_legs
-from quorumbook.cluster.web.parlays.sending import (
+from quorumbook.cluster.runtime.catalogue import parlay_prices as prices
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.http.lists import (
+    LIMIT_DEFAULT,
+    LIMIT_MAX,
+    Page,
+    PageQuery,
+    paginate,
+)
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.parlays import views
+from quorumbook.cluster.services.web.parlays.refusals import naming_legs
+from quorumbook.cluster.services.web.parlays.sending import (
     Command,
     HouseOrder,
     earlier_trade,
     parlays_of_owner,
     send_once,
 )
-from quorumbook.cluster.web.retries import PastOrder
-from quorumbook.cluster.web.routes.order_checks import PlacedQuery
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import require_admission
-from quorumbook.cluster.web.trading.edited_texts import read_texts, refusal_after_edit
-from quorumbook.cluster.web.views.amounts import MONEY_PLACES, money_text, price_text
-from quorumbook.cluster.web.views.order_views import Outcome, read_units
+from quorumbook.cluster.services.web.retries import PastOrder
+from quorumbook.cluster.services.web.routes.order_checks import PlacedQuery
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.trading.acting import require_admission
+from quorumbook.cluster.services.web.trading.edited_texts import read_texts, refusal_after_edit
+from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, money_text, price_text
+from quorumbook.cluster.services.web.views.order_views import Outcome, read_units
 from quorumbook.node.domain.terms import Intent, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 

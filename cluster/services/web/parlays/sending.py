@@ -16,25 +16,25 @@ from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, not_found
-from quorumbook.cluster.web.parlay_house import already_pending
-from quorumbook.cluster.web.parlays.refusals import naming_legs, unfilled
-from quorumbook.cluster.web.parlays.views import ParlayTrade
-from quorumbook.cluster.web.retries import (
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, not_found
+from quorumbook.cluster.services.web.parlay_house import already_pending
+from quorumbook.cluster.services.web.parlays.refusals import naming_legs, unfilled
+from quorumbook.cluster.services.web.parlays.views import ParlayTrade
+from quorumbook.cluster.services.web.retries import (
     OrderFeed,
     PastOrder,
     key_reused,
     order_id_for_key,
     order_since,
 )
-from quorumbook.cluster.web.routes.orders import default_client_order_id
-from quorumbook.cluster.web.serving.operations import Call
-from quorumbook.cluster.web.tracing import NotedOrder
-from quorumbook.cluster.web.trading.acting import act
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.amounts import money_text, price_text
-from quorumbook.cluster.web.views.order_views import Money, total_of
+from quorumbook.cluster.services.web.routes.orders import default_client_order_id
+from quorumbook.cluster.services.web.serving.operations import Call
+from quorumbook.cluster.services.web.tracing import NotedOrder
+from quorumbook.cluster.services.web.trading.acting import act
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text
+from quorumbook.cluster.services.web.views.order_views import Money, total_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import PARLAY_OFFER_NS
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE

@@ -9,8 +9,8 @@ from msgspec import Meta
 
 from quorumbook.client.history.records import PastParlay
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg
-from quorumbook.cluster.catalogue.parlay_prices import (
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer, OfferedLeg
+from quorumbook.cluster.runtime.catalogue.parlay_prices import (
     LEGS_LEAST,
     LEGS_MOST,
     Bet,
@@ -19,9 +19,9 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     Reason,
     cash_out_price,
 )
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.amounts import (
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.amounts import (
     PRICE_PLACES,
     Amount,
     Price,
@@ -29,9 +29,9 @@ from quorumbook.cluster.web.views.amounts import (
     optional_price,
     price_text,
 )
-from quorumbook.cluster.web.views.choices import one_of
-from quorumbook.cluster.web.views.held_legs import HeldLeg, held_leg
-from quorumbook.cluster.web.views.order_views import Number, Outcome, read_units
+from quorumbook.cluster.services.web.views.choices import one_of
+from quorumbook.cluster.services.web.views.held_legs import HeldLeg, held_leg
+from quorumbook.cluster.services.web.views.order_views import Number, Outcome, read_units
 from quorumbook.node.domain.terms import LegResult, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -11,12 +11,12 @@ A copy of a signed request first gets the idempotency key of its original (`orde
 it names another key, it is not answered as a retry: see `signature_reused`.
 """
 
-from quorumbook.cluster.web.retries.answers import key_reused, signature_reused
-from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, order_since
-from quorumbook.cluster.web.retries.entry import Retries
-from quorumbook.cluster.web.retries.order_feed import OrderFeed, follow_orders
-from quorumbook.cluster.web.retries.order_ids import client_order_id_of, order_id_for_key
-from quorumbook.cluster.web.retries.past_orders import PastOrder
+from quorumbook.cluster.services.web.retries.answers import key_reused, signature_reused
+from quorumbook.cluster.services.web.retries.earlier_orders import EarlierOrders, order_since
+from quorumbook.cluster.services.web.retries.entry import Retries
+from quorumbook.cluster.services.web.retries.order_feed import OrderFeed, follow_orders
+from quorumbook.cluster.services.web.retries.order_ids import client_order_id_of, order_id_for_key
+from quorumbook.cluster.services.web.retries.past_orders import PastOrder
 
 __all__ = [
     "EarlierOrders",

@@ -6,8 +6,8 @@ from collections import deque
 from collections.abc import Awaitable, Callable
 from typing import Final, Generic, TypeVar
 
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
-from quorumbook.cluster.web.http.problems import REJECTED, UNKNOWN, Problem
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
+from quorumbook.cluster.services.web.http.problems import REJECTED, UNKNOWN, Problem
 
 WINDOW_SECONDS: Final = 130.0
 """How long a request is remembered at least. The longest-lived signature is valid for 120 s."""

@@ -8,16 +8,16 @@ import msgspec
 
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, refused
-from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
-from quorumbook.cluster.web.retries.order_feed import CHECK_SECONDS, OrderFeed
-from quorumbook.cluster.web.retries.past_orders import PastOrder, PastOrders
-from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
-from quorumbook.cluster.web.venue.delay_ends import delay_end
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.views.meaning import Order
-from quorumbook.cluster.web.views.order_views import Placed, fills_money
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, refused
+from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS
+from quorumbook.cluster.services.web.retries.order_feed import CHECK_SECONDS, OrderFeed
+from quorumbook.cluster.services.web.retries.past_orders import PastOrder, PastOrders
+from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.services.web.venue.delay_ends import delay_end
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.past_events import past_executions
+from quorumbook.cluster.services.web.views.meaning import Order
+from quorumbook.cluster.services.web.views.order_views import Placed, fills_money
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

@@ -7,24 +7,24 @@ from functools import partial
 from blake3 import blake3
 
 from quorumbook.client import ClientError, OutcomeUnknownError, RejectedError
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, problem_of
-from quorumbook.cluster.web.retries.answers import (
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, problem_of
+from quorumbook.cluster.services.web.retries.answers import (
     Idempotency,
     Name,
     as_repeated,
     key_reused,
     signature_reused,
 )
-from quorumbook.cluster.web.retries.earlier_orders import EarlierOrders, answer_since
-from quorumbook.cluster.web.retries.order_copies import Signed, original_key
-from quorumbook.cluster.web.retries.order_feed import OrderFeed
-from quorumbook.cluster.web.retries.order_ids import order_id_for_key
-from quorumbook.cluster.web.retries.shared_requests import SharedRequests
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
-from quorumbook.cluster.web.views.order_views import OrderRequest, Placed
+from quorumbook.cluster.services.web.retries.earlier_orders import EarlierOrders, answer_since
+from quorumbook.cluster.services.web.retries.order_copies import Signed, original_key
+from quorumbook.cluster.services.web.retries.order_feed import OrderFeed
+from quorumbook.cluster.services.web.retries.order_ids import order_id_for_key
+from quorumbook.cluster.services.web.retries.shared_requests import SharedRequests
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.kept_feeds import KeptFeeds
+from quorumbook.cluster.services.web.views.order_views import OrderRequest, Placed
 
 Work = Callable[[], Awaitable[bytes]]
 

@@ -8,11 +8,11 @@ import asyncio
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.web.http.problems import refused
-from quorumbook.cluster.web.retries.order_feed import OrderFeed
-from quorumbook.cluster.web.retries.order_ids import order_id_for_key
-from quorumbook.cluster.web.retries.shared_requests import SharedRequests
-from quorumbook.cluster.web.views.order_views import OrderRequest
+from quorumbook.cluster.services.web.http.problems import refused
+from quorumbook.cluster.services.web.retries.order_feed import OrderFeed
+from quorumbook.cluster.services.web.retries.order_ids import order_id_for_key
+from quorumbook.cluster.services.web.retries.shared_requests import SharedRequests
+from quorumbook.cluster.services.web.views.order_views import OrderRequest
 
 _WRITE_SECONDS: Final = 0.05
 """For another process to store a signature."""

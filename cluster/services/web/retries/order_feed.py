@@ -8,11 +8,11 @@ from typing import Final
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.web.http.problems import refused
-from quorumbook.cluster.web.retries.recent_orders import RecentOrders
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past_events import past_executions
+from quorumbook.cluster.services.web.http.problems import refused
+from quorumbook.cluster.services.web.retries.recent_orders import RecentOrders
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.past_events import past_executions
 
 CHECK_SECONDS: Final = 10.0
 """To find out whether an order was placed before. After that it is refused."""

@@ -11,8 +11,8 @@ from typing import Final
 
 from quorumbook.client import NewOrder
 from quorumbook.client.event_types.events import Event
-from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
-from quorumbook.cluster.web.retries.past_orders import PastOrders
+from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS
+from quorumbook.cluster.services.web.retries.past_orders import PastOrders
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _WINDOW_NS: Final = int(WINDOW_SECONDS * NANOSECONDS_PER_SECOND)

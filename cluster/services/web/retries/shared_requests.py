@@ -17,8 +17,8 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS
 
 READ_SECONDS: Final = 0.5
 """After this, a request goes on without the database."""

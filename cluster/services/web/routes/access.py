@@ -6,11 +6,11 @@ from typing import Final
 import msgspec
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.admission.terms import Acceptance, Terms
-from quorumbook.cluster.web.http.problems import Problem, explain
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.trading.acting import is_stopped
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.admission.terms import Acceptance, Terms
+from quorumbook.cluster.services.web.http.problems import Problem, explain
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.trading.acting import is_stopped
 from quorumbook.node.domain.codes import Code
 
 operations: Final = Operations("Who may trade")

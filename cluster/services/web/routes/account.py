@@ -10,14 +10,14 @@ from quorumbook.client import ClientError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import AccountRecord, PositionRecord
 from quorumbook.client.valuation import Prices, lots_of, value_of
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.account_worth import KeptPrices
-from quorumbook.cluster.web.venue.market_prices import read_prices
-from quorumbook.cluster.web.venue.position_costs import PositionCosts
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.order_views import average_text
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.venue.account_worth import KeptPrices
+from quorumbook.cluster.services.web.venue.market_prices import read_prices
+from quorumbook.cluster.services.web.venue.position_costs import PositionCosts
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import average_text
 
 operations: Final = Operations("Account")
 

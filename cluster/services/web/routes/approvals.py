@@ -11,33 +11,38 @@ from quorumbook.client import LoginRefusedError
 from quorumbook.client.commands.depositing import bind_call
 from quorumbook.client.errors import NotRegisteredError
 from quorumbook.client.record_types.owner_records import ApprovalRecord
-from quorumbook.cluster.web.http.problems import (
+from quorumbook.cluster.services.web.http.problems import (
     Problem,
     code_name,
     explain,
     invalid,
     refused,
 )
-from quorumbook.cluster.web.login.refusals import RefusedAttempt
-from quorumbook.cluster.web.routes.money import HexSignature, Transaction, owner_of, registry_of
-from quorumbook.cluster.web.serving.operations import (
+from quorumbook.cluster.services.web.login.refusals import RefusedAttempt
+from quorumbook.cluster.services.web.routes.money import (
+    HexSignature,
+    Transaction,
+    owner_of,
+    registry_of,
+)
+from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
     Operations,
     Weight,
     require_wallet,
 )
-from quorumbook.cluster.web.trading.acting import act, require_admission
-from quorumbook.cluster.web.trading.approvals import (
+from quorumbook.cluster.services.web.trading.acting import act, require_admission
+from quorumbook.cluster.services.web.trading.approvals import (
     approval_in,
     approvals_of,
     end_slot,
     has_approvals,
     require_approvals,
 )
-from quorumbook.cluster.web.venue.account_worth import Worth, worth_of
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.approval_views import (
+from quorumbook.cluster.services.web.venue.account_worth import Worth, worth_of
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.approval_views import (
     Approval,
     ApprovalRequest,
     KeyName,

@@ -7,11 +7,11 @@ from typing import Final
 import msgspec
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.venue.holdings import accounts_of_owner
-from quorumbook.cluster.web.admission.breaks import READ_SECONDS
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.runtime.venue.holdings import accounts_of_owner
+from quorumbook.cluster.services.web.admission.breaks import READ_SECONDS
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, invalid
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Quota
 
 operations: Final = Operations("Who may trade")
 _LONGEST_MS: Final = 5 * 366 * 86_400_000

@@ -5,10 +5,10 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.parsing.titles import TITLE_CHARACTERS_MAX
-from quorumbook.cluster.web.catalogue import CatalogueError, Kind
-from quorumbook.cluster.web.http.problems import Problem, not_found
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.runtime.parsing.titles import TITLE_CHARACTERS_MAX
+from quorumbook.cluster.services.web.catalogue import CatalogueError, Kind
+from quorumbook.cluster.services.web.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 
 operations: Final = Operations("Catalogue")
 Text = Annotated[str, Meta(max_length=20_000)]

@@ -11,10 +11,10 @@ from typing import Annotated, Any, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found, refused
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.venue.chain import Chain
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found, refused
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.venue.chain import Chain
 from quorumbook.node.wallet.keccak import keccak
 
 operations: Final = Operations("Test wallet")
@@ -129,8 +129,8 @@ class DevelopmentWallet:
         from eth_utils.address import to_checksum_address
         from hexbytes import HexBytes
 
-        from quorumbook.cluster.chain.sender import Sender, Transaction
-        from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
+        from quorumbook.cluster.runtime.chain.sender import Sender, Transaction
+        from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
 
         transaction = Transaction(to_checksum_address(to), bytes(HexBytes(data)), _GAS, value)
         sender, chain = Sender(account, replaces=False), self._chain

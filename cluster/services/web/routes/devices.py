@@ -6,9 +6,9 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.members.links import LinkKind, add_device_link, find_link
-from quorumbook.cluster.web.routes.play import require_play_money
-from quorumbook.cluster.web.serving.operations import (
+from quorumbook.cluster.services.web.members.links import LinkKind, add_device_link, find_link
+from quorumbook.cluster.services.web.routes.play import require_play_money
+from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
     Operations,

@@ -5,13 +5,18 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.seasons import Season, all_seasons
-from quorumbook.cluster.web.http.lists import Page, PageQuery
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.leader_names import name_refused
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
-from quorumbook.cluster.web.trading.acting import is_stopped
-from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.runtime.catalogue.seasons import Season, all_seasons
+from quorumbook.cluster.services.web.http.lists import Page, PageQuery
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.leader_names import name_refused
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    require_wallet,
+)
+from quorumbook.cluster.services.web.trading.acting import is_stopped
+from quorumbook.cluster.services.web.views.amounts import money_text
 
 operations: Final = Operations("Leaderboard")
 

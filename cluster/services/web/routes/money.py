@@ -15,24 +15,24 @@ from quorumbook.client.commands.depositing import Call as ChainCall
 from quorumbook.client.commands.depositing import deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.client.wallet import KeyRegistry
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
-from quorumbook.cluster.web.login.exchange_orders import signer_of
-from quorumbook.cluster.web.serving.operations import (
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.login.exchange_orders import signer_of
+from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
     Operations,
     Weight,
     require_wallet,
 )
-from quorumbook.cluster.web.trading.acting import act_once, require_admission
-from quorumbook.cluster.web.trading.approvals import require_approvals
-from quorumbook.cluster.web.venue.forwarded_login import ForwardedLogin
-from quorumbook.cluster.web.venue.vault_queue import OwnWithdrawals
-from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
-from quorumbook.cluster.web.views.choices import one_of
-from quorumbook.cluster.web.views.order_views import read_units
+from quorumbook.cluster.services.web.trading.acting import act_once, require_admission
+from quorumbook.cluster.services.web.trading.approvals import require_approvals
+from quorumbook.cluster.services.web.venue.forwarded_login import ForwardedLogin
+from quorumbook.cluster.services.web.venue.vault_queue import OwnWithdrawals
+from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
+from quorumbook.cluster.services.web.views.choices import one_of
+from quorumbook.cluster.services.web.views.order_views import read_units
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.wallet.registration import Registration, SigningDomain
 from quorumbook.node.wallet.signature import V_FIRST

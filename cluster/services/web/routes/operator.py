@@ -9,21 +9,21 @@ import msgspec
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
-from quorumbook.cluster.local.deployment import SETTLER_PORT
-from quorumbook.cluster.monitoring.firing_alerts import firing_alerts
-from quorumbook.cluster.web.health import checks_of
-from quorumbook.cluster.web.node_metrics import Measured, measure_nodes, milliseconds
-from quorumbook.cluster.web.routes.operator_findings import (
+from quorumbook.cluster.runtime.local.deployment import SETTLER_PORT
+from quorumbook.cluster.runtime.service.firing_alerts import firing_alerts
+from quorumbook.cluster.services.web.health import checks_of
+from quorumbook.cluster.services.web.node_metrics import Measured, measure_nodes, milliseconds
+from quorumbook.cluster.services.web.routes.operator_findings import (
     EXCHANGE_SILENT,
     AlertView,
     batch_findings,
     settler_findings,
     web_findings,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.settings import endpoint_of
-from quorumbook.cluster.web.views.choices import one_of
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.settings import endpoint_of
+from quorumbook.cluster.services.web.views.choices import one_of
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Scope

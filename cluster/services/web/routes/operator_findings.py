@@ -12,7 +12,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.service.probe import NO_CHAIN_YET
+from quorumbook.cluster.runtime.service.probe import NO_CHAIN_YET
 from quorumbook.config import Endpoint
 from quorumbook.config.outgoing.blocking import fetch_internal
 

@@ -5,12 +5,12 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.routes.past_operations import Time
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.pauses import Level, Pause
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.order_views import Number, Placed
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.routes.past_operations import Time
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.venue.pauses import Level, Pause
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.order_views import Number, Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, TimeInForce
 

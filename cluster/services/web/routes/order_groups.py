@@ -9,13 +9,13 @@ import msgspec
 from quorumbook.client import Reply
 from quorumbook.client.commands.order_groups import OrderGroups
 from quorumbook.client.record_types.records import OrderGroupRecord
-from quorumbook.cluster.web.http.callers import Weight
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.trading.acting import act
-from quorumbook.cluster.web.views.amounts import SHARES_PLACES, Amount, shares_text
-from quorumbook.cluster.web.views.order_views import Done, read_units
+from quorumbook.cluster.services.web.http.callers import Weight
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.trading.acting import act
+from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, Amount, shares_text
+from quorumbook.cluster.services.web.views.order_views import Done, read_units
 from quorumbook.node.domain.terms import OrderGroupState
 
 operations: Final = Operations("Order groups", takes_budget_keys=True)

@@ -11,13 +11,19 @@ from quorumbook.client import ClientError, NewOrder
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.venue.live_orders import live_order, newest_live_orders
-from quorumbook.cluster.web.http.lists import Page, PageQuery, paginate
-from quorumbook.cluster.web.http.problems import not_found, problem_of
-from quorumbook.cluster.web.retries import order_id_for_key
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota, Weight
-from quorumbook.cluster.web.trading import placing
-from quorumbook.cluster.web.trading.acting import (
+from quorumbook.cluster.runtime.venue.live_orders import live_order, newest_live_orders
+from quorumbook.cluster.services.web.http.lists import Page, PageQuery, paginate
+from quorumbook.cluster.services.web.http.problems import not_found, problem_of
+from quorumbook.cluster.services.web.retries import order_id_for_key
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    Quota,
+    Weight,
+)
+from quorumbook.cluster.services.web.trading import placing
+from quorumbook.cluster.services.web.trading.acting import (
     act,
     cancel_many,
     is_purchase,
@@ -27,15 +33,15 @@ from quorumbook.cluster.web.trading.acting import (
     require_admission,
     still_waiting,
 )
-from quorumbook.cluster.web.trading.heartbeat_orders import under_heartbeats
-from quorumbook.cluster.web.trading.placing import (
+from quorumbook.cluster.services.web.trading.heartbeat_orders import under_heartbeats
+from quorumbook.cluster.services.web.trading.placing import (
     TERMS,
     place_order,
     placed,
 )
-from quorumbook.cluster.web.venue.estimate import estimate, rejected_estimate
-from quorumbook.cluster.web.views.meaning import rejection_of
-from quorumbook.cluster.web.views.order_views import (
+from quorumbook.cluster.services.web.venue.estimate import estimate, rejected_estimate
+from quorumbook.cluster.services.web.views.meaning import rejection_of
+from quorumbook.cluster.services.web.views.order_views import (
     BATCH_MAX,
     CancelledAll,
     Done,

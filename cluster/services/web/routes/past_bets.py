@@ -9,10 +9,10 @@ from msgspec import Meta
 from quorumbook.client.history import History
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.held_legs import HeldLeg, held_leg
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.held_legs import HeldLeg, held_leg
 
 operations: Final = Operations("History")
 _LAST_ENTRIES: Final = 4

@@ -8,11 +8,11 @@ from msgspec import Meta
 from quorumbook.client.history.books import Levels
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.past_books import books_before, created_ns, first_kept_ns
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.views.amounts import optional_price, price_text, shares_text
-from quorumbook.cluster.web.views.market_views import MS, Level
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.views.amounts import optional_price, price_text, shares_text
+from quorumbook.cluster.services.web.views.market_views import MS, Level
 from quorumbook.node.domain.terms import ASK, BID, MarketState
 
 operations: Final = Operations("History")

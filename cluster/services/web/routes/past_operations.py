@@ -13,18 +13,29 @@ from quorumbook.client.history.candles import Chart
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import map_in_parts, next_turn
-from quorumbook.cluster.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
-from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.routes.past_books import BestPrices, read_best_prices
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.amounts import money_text, optional_price, price_text, shares_text
-from quorumbook.cluster.web.views.choices import row_of
-from quorumbook.cluster.web.views.market_details import CLOSED_STATES
-from quorumbook.cluster.web.views.market_views import MS
-from quorumbook.cluster.web.views.order_views import SIDES, Number, Outcome, Side, liquidity_name
-from quorumbook.cluster.web.views.without_parlays import without_parlays
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, next_turn
+from quorumbook.cluster.services.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
+from quorumbook.cluster.services.web.http.problems import invalid, not_found
+from quorumbook.cluster.services.web.routes.past_books import BestPrices, read_best_prices
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.amounts import (
+    money_text,
+    optional_price,
+    price_text,
+    shares_text,
+)
+from quorumbook.cluster.services.web.views.choices import row_of
+from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES
+from quorumbook.cluster.services.web.views.market_views import MS
+from quorumbook.cluster.services.web.views.order_views import (
+    SIDES,
+    Number,
+    Outcome,
+    Side,
+    liquidity_name,
+)
+from quorumbook.cluster.services.web.views.without_parlays import without_parlays
 
 operations: Final = Operations("History")
 CANDLES_MAX: Final = 5_000

@@ -8,14 +8,14 @@ import msgspec
 
 from quorumbook.client.history import History
 from quorumbook.client.history.records import OrderState, PastOrder
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.routes.past_operations import PastQuery
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.account_events import reason_name
-from quorumbook.cluster.web.views.amounts import money_text, optional_price, shares_text
-from quorumbook.cluster.web.views.market_views import MS
-from quorumbook.cluster.web.views.order_views import (
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.routes.past_operations import PastQuery
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.account_events import reason_name
+from quorumbook.cluster.services.web.views.amounts import money_text, optional_price, shares_text
+from quorumbook.cluster.services.web.views.market_views import MS
+from quorumbook.cluster.services.web.views.order_views import (
     SIDES,
     Outcome,
     Side,
@@ -23,7 +23,7 @@ from quorumbook.cluster.web.views.order_views import (
     read_client_id,
     with_uuid,
 )
-from quorumbook.cluster.web.views.without_parlays import without_parlays
+from quorumbook.cluster.services.web.views.without_parlays import without_parlays
 
 operations: Final = Operations("History")
 State = Literal["open", "filled", "closed"]

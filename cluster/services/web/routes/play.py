@@ -7,14 +7,19 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.play_tables import read_settings
-from quorumbook.cluster.catalogue.refunds import refunded_totals, refunds_of, refunds_since
-from quorumbook.cluster.catalogue.seasons import all_seasons
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
-from quorumbook.cluster.web.trading.acting import require_admission
-from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.runtime.catalogue.play_tables import read_settings
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals, refunds_of, refunds_since
+from quorumbook.cluster.runtime.catalogue.seasons import all_seasons
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    require_wallet,
+)
+from quorumbook.cluster.services.web.trading.acting import require_admission
+from quorumbook.cluster.services.web.views.amounts import money_text
 
 operations: Final = Operations("Play money")
 GRANT_SECONDS: Final = 5.0

@@ -12,16 +12,16 @@ from quorumbook.client.history.profits import read_standings
 from quorumbook.client.history.records import PositionCost
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.valuation import best_payout, best_result, value_of
-from quorumbook.cluster.catalogue.refunds import refunded_totals
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.routes.account import is_agent
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.account_worth import Worth, market_worth_of, worth_of
-from quorumbook.cluster.web.venue.market_prices import read_questions
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.order_views import Outcome
+from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.routes.account import is_agent
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.venue.account_worth import Worth, market_worth_of, worth_of
+from quorumbook.cluster.services.web.venue.market_prices import read_questions
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import Outcome
 
 operations: Final = Operations("Account")
 

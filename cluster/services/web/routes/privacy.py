@@ -5,8 +5,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.catalogue.public_accounts import is_public, set_public
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.runtime.catalogue.public_accounts import is_public, set_public
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 
 operations: Final = Operations("Account")
 

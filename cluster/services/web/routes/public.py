@@ -14,14 +14,14 @@ from msgspec import Meta
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.search_words import words_of
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.event_index import UNLISTED, Row
-from quorumbook.cluster.web.fairness.long_work import (
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.event_index import UNLISTED, Row
+from quorumbook.cluster.services.web.fairness.long_work import (
     end_long_step,
     gather_in_parts,
     map_in_parts,
 )
-from quorumbook.cluster.web.http.lists import (
+from quorumbook.cluster.services.web.http.lists import (
     EVENTS_AT_ONCE,
     LIMIT_DEFAULT,
     LIMIT_MAX,
@@ -29,13 +29,13 @@ from quorumbook.cluster.web.http.lists import (
     PageQuery,
     Search,
 )
-from quorumbook.cluster.web.http.problems import Problem, not_found
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.views.about import About, with_correction
-from quorumbook.cluster.web.views.amounts import money_text
-from quorumbook.cluster.web.views.cards import Card, card_of
-from quorumbook.cluster.web.views.market_views import (
+from quorumbook.cluster.services.web.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.views.about import About, with_correction
+from quorumbook.cluster.services.web.views.amounts import money_text
+from quorumbook.cluster.services.web.views.cards import Card, card_of
+from quorumbook.cluster.services.web.views.market_views import (
     SHAPES,
     Book,
     EventView,
@@ -47,7 +47,7 @@ from quorumbook.cluster.web.views.market_views import (
     past_trade,
     state_name,
 )
-from quorumbook.cluster.web.views.order_views import Number
+from quorumbook.cluster.services.web.views.order_views import Number
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import FeeShape, MarketState
 

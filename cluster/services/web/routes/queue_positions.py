@@ -6,11 +6,11 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.amounts import shares_text
-from quorumbook.cluster.web.views.order_views import Number
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.amounts import shares_text
+from quorumbook.cluster.services.web.views.order_views import Number
 
 operations: Final = Operations("Orders")
 

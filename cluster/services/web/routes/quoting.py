@@ -5,13 +5,22 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.heartbeats import PROMISED_MS
-from quorumbook.cluster.web.routes.orders import default_client_order_id, use_first_key
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota, Weight
-from quorumbook.cluster.web.trading.heartbeat_orders import take_heartbeat, under_heartbeats
-from quorumbook.cluster.web.trading.quotes import place_quote
-from quorumbook.cluster.web.views.amounts import Amount, Price
-from quorumbook.cluster.web.views.order_views import (
+from quorumbook.cluster.services.web.heartbeats import PROMISED_MS
+from quorumbook.cluster.services.web.routes.orders import default_client_order_id, use_first_key
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    Quota,
+    Weight,
+)
+from quorumbook.cluster.services.web.trading.heartbeat_orders import (
+    take_heartbeat,
+    under_heartbeats,
+)
+from quorumbook.cluster.services.web.trading.quotes import place_quote
+from quorumbook.cluster.services.web.views.amounts import Amount, Price
+from quorumbook.cluster.services.web.views.order_views import (
     ClientOrderId,
     Force,
     Number,

@@ -10,8 +10,8 @@ import msgspec
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.lookups.batch_transactions import HASH
-from quorumbook.cluster.chain.relaying import (
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import HASH
+from quorumbook.cluster.runtime.chain.relaying import (
     EXPIRED,
     Authorization,
     Obstacle,
@@ -22,14 +22,14 @@ from quorumbook.cluster.chain.relaying import (
     read_state,
     usdc_interface,
 )
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import REFUSED, UNKNOWN, Problem, invalid
-from quorumbook.cluster.web.routes.money import HexSignature, owner_of, require_vault
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import require_admission
-from quorumbook.cluster.web.venue.chain import Chain, ChainError
-from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
-from quorumbook.cluster.web.views.order_views import read_units
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import REFUSED, UNKNOWN, Problem, invalid
+from quorumbook.cluster.services.web.routes.money import HexSignature, owner_of, require_vault
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.trading.acting import require_admission
+from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
+from quorumbook.cluster.services.web.views.order_views import read_units
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.wallet.signature import SIGNATURE_SIZE, V_FIRST
 

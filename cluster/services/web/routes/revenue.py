@@ -11,13 +11,13 @@ from msgspec import Meta
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.revenue import ALL_PARLAYS, DAY_NS, Figures
-from quorumbook.cluster.catalogue.reward_earnings import costs_by_day
-from quorumbook.cluster.catalogue.reward_terms import day_of
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.settings import WebSettings
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.runtime.catalogue.reward_earnings import costs_by_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_of
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
 
 operations: Final = Operations("Operator")
 _TITLES_SECONDS: Final = 3.0

@@ -8,15 +8,20 @@ from msgspec import Meta
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.catalogue import reward_earnings, reward_terms
-from quorumbook.cluster.catalogue.reward_earnings import Kind
-from quorumbook.cluster.catalogue.reward_terms import ReferralTerms, day_of, day_text
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.rewards import read_code, referral_code
-from quorumbook.cluster.web.routes.money import owner_of
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, require_wallet
-from quorumbook.cluster.web.settings import origin_of
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Kind
+from quorumbook.cluster.runtime.catalogue.reward_terms import ReferralTerms, day_of, day_text
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.rewards import read_code, referral_code
+from quorumbook.cluster.services.web.routes.money import owner_of
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    require_wallet,
+)
+from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
 
 operations: Final = Operations("Rewards")
 _DAYS: Final = 31

@@ -4,12 +4,12 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.catalogue.live_scores import ScoreStatus, read_scores
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.order_views import Number
+from quorumbook.cluster.runtime.catalogue.live_scores import ScoreStatus, read_scores
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.order_views import Number
 
 operations: Final = Operations("Markets")
 

@@ -5,18 +5,18 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.recent_prices import prices_between
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.http.problems import not_found
-from quorumbook.cluster.web.routes.past_operations import Time
-from quorumbook.cluster.web.routes.public import show_event
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.venue.market_lists import SETTLED_STATES
-from quorumbook.cluster.web.views.about import MS
-from quorumbook.cluster.web.views.amounts import price_text
-from quorumbook.cluster.web.views.choices import row_of
-from quorumbook.cluster.web.views.market_views import EventView
+from quorumbook.cluster.runtime.catalogue.recent_prices import prices_between
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.http.problems import not_found
+from quorumbook.cluster.services.web.routes.past_operations import Time
+from quorumbook.cluster.services.web.routes.public import show_event
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.cluster.services.web.views.amounts import price_text
+from quorumbook.cluster.services.web.views.choices import row_of
+from quorumbook.cluster.services.web.views.market_views import EventView
 
 operations: Final = Operations("Markets")
 

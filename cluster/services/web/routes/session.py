@@ -9,21 +9,26 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue import key_wallets
-from quorumbook.cluster.catalogue.key_uses import last_uses
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
-from quorumbook.cluster.web.login.forkast_texts import revoke_texts
-from quorumbook.cluster.web.login.logins import COOKIE, LOGIN_SECONDS, ApiKey, read_networks
-from quorumbook.cluster.web.login.tables import slot_of
-from quorumbook.cluster.web.login.wallet_kinds import has_key
-from quorumbook.cluster.web.login.wallet_login import (
+from quorumbook.cluster.runtime.catalogue import key_wallets
+from quorumbook.cluster.runtime.catalogue.key_uses import last_uses
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.login.forkast_texts import revoke_texts
+from quorumbook.cluster.services.web.login.logins import (
+    COOKIE,
+    LOGIN_SECONDS,
+    ApiKey,
+    read_networks,
+)
+from quorumbook.cluster.services.web.login.tables import slot_of
+from quorumbook.cluster.services.web.login.wallet_kinds import has_key
+from quorumbook.cluster.services.web.login.wallet_login import (
     MESSAGE_CHARACTERS_MAX,
     check_answer,
     make_challenge,
     read_address,
 )
-from quorumbook.cluster.web.members import links
-from quorumbook.cluster.web.serving.operations import (
+from quorumbook.cluster.services.web.members import links
+from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
     Caller,
@@ -31,8 +36,8 @@ from quorumbook.cluster.web.serving.operations import (
     Quota,
     require_wallet,
 )
-from quorumbook.cluster.web.trading.approvals import approval_in, approvals_of, end_slot
-from quorumbook.cluster.web.views.approval_views import Slot
+from quorumbook.cluster.services.web.trading.approvals import approval_in, approvals_of, end_slot
+from quorumbook.cluster.services.web.views.approval_views import Slot
 
 operations: Final = Operations("Login")
 Scope = Literal["read", "trade"]

@@ -10,16 +10,16 @@ from quorumbook.client.event_types.vault_events import BatchCut
 from quorumbook.client.history import History
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.lookups.batch_transactions import (
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
     BatchTransaction,
     explorer_url,
 )
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.web.http.lists import Page
-from quorumbook.cluster.web.routes.money import require_vault
-from quorumbook.cluster.web.routes.past_orders import current_order
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.views.market_views import MS
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.routes.money import require_vault
+from quorumbook.cluster.services.web.routes.past_orders import current_order
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.views.market_views import MS
 
 operations: Final = Operations("History")
 _LIMIT_MAX: Final = 10

@@ -5,11 +5,11 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.trading.acting import act_once
-from quorumbook.cluster.web.views.amounts import SHARES_PLACES, Amount, money_text
-from quorumbook.cluster.web.views.order_views import Number, read_units
+from quorumbook.cluster.services.web.http.problems import invalid, not_found
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.trading.acting import act_once
+from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, Amount, money_text
+from quorumbook.cluster.services.web.views.order_views import Number, read_units
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 

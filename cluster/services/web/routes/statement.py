@@ -18,13 +18,13 @@ from quorumbook.client.history.parlays import read_legs
 from quorumbook.client.history.records import StatementEntry
 from quorumbook.client.history.source import read_source
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.output import csv_text
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.http.problems import invalid, refused
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.runtime.output import csv_text
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.http.problems import invalid, refused
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 
 _TITLES_SECONDS: Final = 3.0
 operations: Final = Operations("History")

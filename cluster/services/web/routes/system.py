@@ -7,10 +7,10 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.chain import Chain, ChainError
-from quorumbook.cluster.web.venue.pauses import Level
-from quorumbook.cluster.web.views.amounts import money_text
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.services.web.venue.pauses import Level
+from quorumbook.cluster.services.web.views.amounts import money_text
 from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("System")

@@ -16,21 +16,33 @@ from starlette.types import Receive, Scope, Send
 from quorumbook.client import ClientError, NotConnectedError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.source import HistoryLoadingError
-from quorumbook.cluster.web.fairness.long_work import end_long_step, next_turn
-from quorumbook.cluster.web.fairness.metering import REFUSAL_SECONDS, Meter
-from quorumbook.cluster.web.fairness.shares import Share
-from quorumbook.cluster.web.fairness.unsent_orders import Unsent
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor
-from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, invalid, problem_of, refused
-from quorumbook.cluster.web.http.shared_answers import Content
-from quorumbook.cluster.web.login.logins import cookie_of
-from quorumbook.cluster.web.members.privacy import FOR_STRANGERS
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operation, Weight
-from quorumbook.cluster.web.serving.request_input import RequestInput, read_body
-from quorumbook.cluster.web.tracing import NotedOrder, RequestSpan
-from quorumbook.cluster.web.venue.past import history_loading
+from quorumbook.cluster.services.web.fairness.long_work import end_long_step, next_turn
+from quorumbook.cluster.services.web.fairness.metering import REFUSAL_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.shares import Share
+from quorumbook.cluster.services.web.fairness.unsent_orders import Unsent
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
+from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.http.problems import (
+    UNKNOWN,
+    Problem,
+    invalid,
+    problem_of,
+    refused,
+)
+from quorumbook.cluster.services.web.http.shared_answers import Content
+from quorumbook.cluster.services.web.login.logins import cookie_of
+from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Caller,
+    Operation,
+    Weight,
+)
+from quorumbook.cluster.services.web.serving.request_input import RequestInput, read_body
+from quorumbook.cluster.services.web.tracing import NotedOrder, RequestSpan
+from quorumbook.cluster.services.web.venue.past import history_loading
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")

@@ -12,10 +12,10 @@ from typing import Any, Final, Protocol
 from starlette.convertors import Convertor
 from starlette.routing import compile_path
 
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.shares import Share
-from quorumbook.cluster.web.serving.endpoint import HEADERS, Endpoint, Headers, headers_for
-from quorumbook.cluster.web.serving.routing import route_path
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.shares import Share
+from quorumbook.cluster.services.web.serving.endpoint import HEADERS, Endpoint, Headers, headers_for
+from quorumbook.cluster.services.web.serving.routing import route_path
 
 BODY_BYTES_MAX: Final = 1 << 16
 """Longer bodies take the ordinary path, which has flow control and the limit."""

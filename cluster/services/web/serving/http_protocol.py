@@ -14,15 +14,15 @@ import msgspec
 from uvicorn.protocols.http.flow_control import FlowControl
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
-from quorumbook.cluster.web.fairness.connections import Connections, Slot
-from quorumbook.cluster.web.fairness.metering import HANDSHAKE_SECONDS
-from quorumbook.cluster.web.fairness.shares import Share
-from quorumbook.cluster.web.fairness.throttled_input import ThrottledInput
-from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.serving.fast_path import FastCycle, FastPath
-from quorumbook.cluster.web.serving.request_input import ESCAPES_MAX
-from quorumbook.cluster.web.websocket_upgrade import (
+from quorumbook.cluster.services.web.fairness.connections import Connections, Slot
+from quorumbook.cluster.services.web.fairness.metering import HANDSHAKE_SECONDS
+from quorumbook.cluster.services.web.fairness.shares import Share
+from quorumbook.cluster.services.web.fairness.throttled_input import ThrottledInput
+from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.serving.fast_path import FastCycle, FastPath
+from quorumbook.cluster.services.web.serving.request_input import ESCAPES_MAX
+from quorumbook.cluster.services.web.websocket_upgrade import (
     VERSION,
     Accept,
     WebSocketProtocol,

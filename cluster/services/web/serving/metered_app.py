@@ -2,9 +2,9 @@
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.http.headers import combine
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.services import Services
 
 
 class MeteredApp:

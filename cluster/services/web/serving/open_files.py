@@ -7,7 +7,7 @@ from typing import Final
 
 import structlog
 
-from quorumbook.cluster.web.serving.http_protocol import REFUSED_MAX
+from quorumbook.cluster.services.web.serving.http_protocol import REFUSED_MAX
 
 RESERVED: Final = REFUSED_MAX + 192
 """Also for the connections to nodes, the database and the chain, and for logs."""

@@ -12,16 +12,16 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
 
-from quorumbook.cluster.web.fairness.shares import Quota
-from quorumbook.cluster.web.fairness.unsent_orders import Unsent
-from quorumbook.cluster.web.http.callers import Access, Caller, Weight
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.retries import signature_reused
-from quorumbook.cluster.web.tracing import RequestSpan
+from quorumbook.cluster.services.web.fairness.shares import Quota
+from quorumbook.cluster.services.web.fairness.unsent_orders import Unsent
+from quorumbook.cluster.services.web.http.callers import Access, Caller, Weight
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.retries import signature_reused
+from quorumbook.cluster.services.web.tracing import RequestSpan
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.web.services import Services
-    from quorumbook.cluster.web.venue.turns import Turn
+    from quorumbook.cluster.services.web.services import Services
+    from quorumbook.cluster.services.web.venue.turns import Turn
 
 __all__ = [
     "Access",

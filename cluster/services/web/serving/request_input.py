@@ -8,10 +8,10 @@ from urllib.parse import unquote_to_bytes
 import msgspec
 from starlette.types import Receive
 
-from quorumbook.cluster.web.http.field_errors import invalid_field
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem, invalid, refused
-from quorumbook.cluster.web.serving.operations import Operation
+from quorumbook.cluster.services.web.http.field_errors import invalid_field
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, refused
+from quorumbook.cluster.services.web.serving.operations import Operation
 
 BODY_BYTES_MAX: Final = 1 << 18
 DISCARDED_BYTES_MAX: Final = 1 << 25

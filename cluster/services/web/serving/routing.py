@@ -9,7 +9,7 @@ from starlette.exceptions import HTTPException
 from starlette.routing import BaseRoute, Match, Route
 from starlette.types import Receive, Scope, Send
 
-from quorumbook.cluster.web.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint
 
 
 class _Number(IntegerConvertor):

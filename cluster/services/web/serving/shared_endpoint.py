@@ -10,15 +10,15 @@ import msgspec
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.web.fairness.long_work import next_turn
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.shares import Quota
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.endpoint import Endpoint, Headers
-from quorumbook.cluster.web.serving.operations import Call, Caller, Operation, Weight
-from quorumbook.cluster.web.serving.request_input import RequestInput
-from quorumbook.cluster.web.venue.history_threads import asker
+from quorumbook.cluster.services.web.fairness.long_work import next_turn
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.shares import Quota
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint, Headers
+from quorumbook.cluster.services.web.serving.operations import Call, Caller, Operation, Weight
+from quorumbook.cluster.services.web.serving.request_input import RequestInput
+from quorumbook.cluster.services.web.venue.history_threads import asker
 
 _WITH_STATES: Final = frozenset(
     {

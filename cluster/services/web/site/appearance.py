@@ -6,7 +6,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.site.colors import (
+from quorumbook.cluster.services.web.site.colors import (
     DARK,
     LIGHT,
     accent_variables,
@@ -14,8 +14,8 @@ from quorumbook.cluster.web.site.colors import (
     side_variables,
     written,
 )
-from quorumbook.cluster.web.site.languages import read_languages
-from quorumbook.cluster.web.site.settings import DEFAULT_NAME, SiteSettings
+from quorumbook.cluster.services.web.site.languages import read_languages
+from quorumbook.cluster.services.web.site.settings import DEFAULT_NAME, SiteSettings
 from quorumbook.config import ConfigError
 
 MANIFEST: Final = "manifest.json"
@@ -96,7 +96,7 @@ def _pictures(site: SiteSettings) -> dict[str, bytes]:
     if not (site.logo or site.preview):
         return {}
     try:  # Only here, so that an installation of an earlier version needs no new package.
-        from quorumbook.cluster.web.site.pictures import site_pictures
+        from quorumbook.cluster.services.web.site.pictures import site_pictures
     except ModuleNotFoundError as error:
         reason = "pictures need more packages: pip install 'quorumbook[web]'"
         raise ConfigError("site", reason) from error

@@ -10,7 +10,7 @@ import structlog
 
 from quorumbook.config import ConfigError
 
-_TEXTS: Final = Path(__file__).parents[1] / "page/dist/texts.json"
+_TEXTS: Final = Path(__file__).parents[3] / "web/page/dist/texts.json"
 _TAG: Final = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-[0-9]{3})?")
 _VALUE: Final = re.compile(r"\{[0-9]+\}")
 _FORM: Final = 'write it as {"fr": {"Buy": "Acheter"}}'

@@ -12,8 +12,8 @@ from typing import Final
 from PIL import Image, ImageOps, ImageStat
 from resvg_py import svg_to_bytes
 
-from quorumbook.cluster.web.site.colors import DARK, WHITE, Color
-from quorumbook.cluster.web.site.settings import SiteSettings
+from quorumbook.cluster.services.web.site.colors import DARK, WHITE, Color
+from quorumbook.cluster.services.web.site.settings import SiteSettings
 from quorumbook.config import ConfigError
 
 ICONS: Final = {"icon-192.png": 192, "icon-512.png": 512, "apple-touch-icon.png": 180}

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from msgspec import Struct, field
 
-from quorumbook.cluster.web.site.colors import read_color
+from quorumbook.cluster.services.web.site.colors import read_color
 from quorumbook.config import ConfigError
 from quorumbook.config.loading import convert, read
 

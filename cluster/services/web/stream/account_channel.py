@@ -11,17 +11,17 @@ from quorumbook.client import ClientError
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import OrderDelayed
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.venue.live_orders import live_orders
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.routes.account import Holdings, Valuer
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.kept_holdings import KeptHoldings
-from quorumbook.cluster.web.stream.messages import AccountSnapshot, AccountUpdate, encode
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.order_states import read_states
-from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.views.account_events import describe
-from quorumbook.cluster.web.views.order_views import open_order
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.routes.account import Holdings, Valuer
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.kept_holdings import KeptHoldings
+from quorumbook.cluster.services.web.stream.messages import AccountSnapshot, AccountUpdate, encode
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.order_states import read_states
+from quorumbook.cluster.services.web.venue.past_events import past_executions
+from quorumbook.cluster.services.web.views.account_events import describe
+from quorumbook.cluster.services.web.views.order_views import open_order
 
 PAST_MAX: Final = 10_000
 """Events in one update for a reader that has missed more."""

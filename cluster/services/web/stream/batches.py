@@ -9,11 +9,11 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Final, Protocol
 
-from quorumbook.cluster.web.http.fragments import text_frame
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
-from quorumbook.cluster.web.stream.outbox import step_end
-from quorumbook.cluster.web.stream.watched import Watched, WatchedFeed, WatchedTicker
+from quorumbook.cluster.services.web.http.fragments import text_frame
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.messages import Channel, Heartbeat, encode
+from quorumbook.cluster.services.web.stream.outbox import step_end
+from quorumbook.cluster.services.web.stream.watched import Watched, WatchedFeed, WatchedTicker
 
 BATCH_SECONDS: Final = 0.25
 _LONGEST_SECONDS: Final = 1.0

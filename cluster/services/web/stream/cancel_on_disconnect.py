@@ -14,12 +14,12 @@ import structlog
 
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.commands.batch import run_all
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem
-from quorumbook.cluster.web.routes.quoting import Quoted
-from quorumbook.cluster.web.serving.operations import Call
-from quorumbook.cluster.web.trading.acting import act, cancel_many
-from quorumbook.cluster.web.venue.turns import Turn
-from quorumbook.cluster.web.views.order_views import Force, OrderRequest, Placed
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem
+from quorumbook.cluster.services.web.routes.quoting import Quoted
+from quorumbook.cluster.services.web.serving.operations import Call
+from quorumbook.cluster.services.web.trading.acting import act, cancel_many
+from quorumbook.cluster.services.web.venue.turns import Turn
+from quorumbook.cluster.services.web.views.order_views import Force, OrderRequest, Placed
 from quorumbook.node.domain.codes import Code
 
 PINGS: Final = 4

@@ -9,25 +9,25 @@ import msgspec
 from picows import WSCloseCode, WSFrame, WSListener, WSMsgType, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.fairness.long_work import next_turn
-from quorumbook.cluster.web.fairness.metering import (
+from quorumbook.cluster.services.web.fairness.long_work import next_turn
+from quorumbook.cluster.services.web.fairness.metering import (
     BYTE_SECONDS,
     FRAME_SECONDS,
     MESSAGE_SECONDS,
     WRITE_SECONDS,
     Meter,
 )
-from quorumbook.cluster.web.fairness.shares import Quota
-from quorumbook.cluster.web.http.fragments import Fragments, FrameError, text_frame
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem, problem_of
-from quorumbook.cluster.web.serving.operations import Access, Caller
-from quorumbook.cluster.web.stream.account_channel import AccountChannel
-from quorumbook.cluster.web.stream.batches import Names
-from quorumbook.cluster.web.stream.hub import Hub
-from quorumbook.cluster.web.stream.messages import Channel, ErrorMessage, Request, encode
-from quorumbook.cluster.web.stream.outbox import Outbox
-from quorumbook.cluster.web.websocket_upgrade import WebSocketProtocol
+from quorumbook.cluster.services.web.fairness.shares import Quota
+from quorumbook.cluster.services.web.http.fragments import Fragments, FrameError, text_frame
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem, problem_of
+from quorumbook.cluster.services.web.serving.operations import Access, Caller
+from quorumbook.cluster.services.web.stream.account_channel import AccountChannel
+from quorumbook.cluster.services.web.stream.batches import Names
+from quorumbook.cluster.services.web.stream.hub import Hub
+from quorumbook.cluster.services.web.stream.messages import Channel, ErrorMessage, Request, encode
+from quorumbook.cluster.services.web.stream.outbox import Outbox
+from quorumbook.cluster.services.web.websocket_upgrade import WebSocketProtocol
 
 CHANNELS_MAX: Final = 500
 SLOW_SECONDS_MAX: Final = 60.0

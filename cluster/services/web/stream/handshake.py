@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from typing import Final
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.http.callers import Access, Caller
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
 
 
 class Handshake:

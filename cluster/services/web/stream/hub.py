@@ -6,14 +6,14 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.http.problems import Problem, invalid, not_found
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.batches import Batches
-from quorumbook.cluster.web.stream.live_prices import LivePricesTopic
-from quorumbook.cluster.web.stream.messages import Channel, Heartbeat, encode
-from quorumbook.cluster.web.stream.outbox import Outbox
-from quorumbook.cluster.web.stream.scores import ScoresTopic
-from quorumbook.cluster.web.stream.topics import (
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.batches import Batches
+from quorumbook.cluster.services.web.stream.live_prices import LivePricesTopic
+from quorumbook.cluster.services.web.stream.messages import Channel, Heartbeat, encode
+from quorumbook.cluster.services.web.stream.outbox import Outbox
+from quorumbook.cluster.services.web.stream.scores import ScoresTopic
+from quorumbook.cluster.services.web.stream.topics import (
     BookTopic,
     Follower,
     Tickers,
@@ -21,7 +21,7 @@ from quorumbook.cluster.web.stream.topics import (
     Topic,
     TradesTopic,
 )
-from quorumbook.cluster.web.stream.trading import Trading
+from quorumbook.cluster.services.web.stream.trading import Trading
 
 HEARTBEAT_SECONDS: Final = 1.0
 _HEARTBEATS_AT_ONCE: Final = 50

@@ -13,16 +13,16 @@ from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.owner_records import parse_withdrawals
 from quorumbook.client.record_types.records import PositionRecord, parse_accounts, parse_positions
 from quorumbook.client.streams.reader import Answer
-from quorumbook.cluster.web.routes.account import (
+from quorumbook.cluster.services.web.routes.account import (
     Holdings,
     Position,
     Valuer,
     balances_of,
     is_listed,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.position_costs import PositionCosts
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.position_costs import PositionCosts
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES
 from quorumbook.node.protocol.messages import ACCOUNT, POSITIONS, WITHDRAWALS
 

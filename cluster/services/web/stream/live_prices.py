@@ -6,12 +6,12 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.live_prices import read_live_prices
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.stream.messages import LivePricesMessage, LivePriceView, encode
-from quorumbook.cluster.web.stream.topics import Topic
-from quorumbook.cluster.web.views.about import MS
+from quorumbook.cluster.runtime.catalogue.live_prices import read_live_prices
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.stream.messages import LivePricesMessage, LivePriceView, encode
+from quorumbook.cluster.services.web.stream.topics import Topic
+from quorumbook.cluster.services.web.views.about import MS
 
 READ_SECONDS: Final = 1.0
 _KEPT_MS: Final = 7 * 86_400_000

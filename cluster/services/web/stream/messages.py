@@ -6,12 +6,12 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.routes.account import Balances, Position
-from quorumbook.cluster.web.routes.scores import Score
-from quorumbook.cluster.web.views.choices import row_of
-from quorumbook.cluster.web.views.market_views import Level, TickerView, Trade
-from quorumbook.cluster.web.views.order_views import OpenOrder
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.routes.account import Balances, Position
+from quorumbook.cluster.services.web.routes.scores import Score
+from quorumbook.cluster.services.web.views.choices import row_of
+from quorumbook.cluster.services.web.views.market_views import Level, TickerView, Trade
+from quorumbook.cluster.services.web.views.order_views import OpenOrder
 
 Channel = Literal["tickers", "book", "trades", "account", "live_prices", "scores"]
 Type = Literal["snapshot", "update"]

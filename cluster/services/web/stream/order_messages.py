@@ -6,12 +6,12 @@ from typing import Annotated, Any, Final, NamedTuple
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.field_errors import invalid_field
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.routes import orders, quoting
-from quorumbook.cluster.web.views.amounts import Amount, Price
-from quorumbook.cluster.web.views.order_views import (
+from quorumbook.cluster.services.web.http.field_errors import invalid_field
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.routes import orders, quoting
+from quorumbook.cluster.services.web.views.amounts import Amount, Price
+from quorumbook.cluster.services.web.views.order_views import (
     ClientOrderId,
     Number,
     OrderChange,

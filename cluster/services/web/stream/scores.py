@@ -6,13 +6,13 @@ from contextlib import suppress
 from msgspec.structs import replace
 
 from quorumbook.client.history.database import DatabaseError
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.routes.scores import Score, current_scores
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.live_prices import READ_SECONDS
-from quorumbook.cluster.web.stream.messages import ScoresMessage, encode
-from quorumbook.cluster.web.stream.topics import Topic
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.routes.scores import Score, current_scores
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.live_prices import READ_SECONDS
+from quorumbook.cluster.services.web.stream.messages import ScoresMessage, encode
+from quorumbook.cluster.services.web.stream.topics import Topic
 
 
 class ScoresTopic(Topic):

@@ -11,16 +11,16 @@ from collections.abc import Callable
 from typing import Final, Protocol
 
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.stream.messages import (
+from quorumbook.cluster.services.web.stream.messages import (
     BookSnapshot,
     BookUpdate,
     TickersMessage,
     TradesMessage,
     encode,
 )
-from quorumbook.cluster.web.venue.market_feed import Change, MarketFeed
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.views.market_views import ticker_view
+from quorumbook.cluster.services.web.venue.market_feed import Change, MarketFeed
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.views.market_views import ticker_view
 
 DEPTH_MAX: Final = 1_000
 TRADES_MAX: Final = 50

@@ -5,17 +5,17 @@ from contextlib import suppress
 from http import HTTPStatus
 from typing import Final
 
-from quorumbook.cluster.web.fairness.metering import FRAME_SECONDS, Meter
-from quorumbook.cluster.web.fairness.shares import Share
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.routes import orders, quoting
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.endpoint import Endpoint, read_idempotency_key
-from quorumbook.cluster.web.serving.operations import Call
-from quorumbook.cluster.web.stream.cancel_on_disconnect import CancelOnDisconnect, Peer
-from quorumbook.cluster.web.stream.handshake import Handshake
-from quorumbook.cluster.web.stream.messages import encode
-from quorumbook.cluster.web.stream.order_messages import (
+from quorumbook.cluster.services.web.fairness.metering import FRAME_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.shares import Share
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.routes import orders, quoting
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint, read_idempotency_key
+from quorumbook.cluster.services.web.serving.operations import Call
+from quorumbook.cluster.services.web.stream.cancel_on_disconnect import CancelOnDisconnect, Peer
+from quorumbook.cluster.services.web.stream.handshake import Handshake
+from quorumbook.cluster.services.web.stream.messages import encode
+from quorumbook.cluster.services.web.stream.order_messages import (
     OPS,
     Command,
     RequestId,
@@ -25,7 +25,7 @@ from quorumbook.cluster.web.stream.order_messages import (
     StreamQuote,
     Unreadable,
 )
-from quorumbook.cluster.web.venue.turns import Turn, Turns
+from quorumbook.cluster.services.web.venue.turns import Turn, Turns
 
 IN_FLIGHT_MAX: Final = 500
 """Commands of one connection without an answer. Cancels are taken up to twice as many."""

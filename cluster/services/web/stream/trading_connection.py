@@ -4,13 +4,13 @@ import asyncio
 
 from picows import WSCloseCode, WSTransport
 
-from quorumbook.cluster.web.http.fragments import text_frame
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.stream.connection import StreamConnection
-from quorumbook.cluster.web.stream.handshake import Handshake
-from quorumbook.cluster.web.stream.hub import Hub
-from quorumbook.cluster.web.stream.order_messages import read_command
-from quorumbook.cluster.web.stream.trading import Trader
+from quorumbook.cluster.services.web.http.fragments import text_frame
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.stream.connection import StreamConnection
+from quorumbook.cluster.services.web.stream.handshake import Handshake
+from quorumbook.cluster.services.web.stream.hub import Hub
+from quorumbook.cluster.services.web.stream.order_messages import read_command
+from quorumbook.cluster.services.web.stream.trading import Trader
 
 
 class TradingConnection(StreamConnection):

@@ -5,9 +5,9 @@ from typing import Final, Protocol
 
 from quorumbook.client import ClientError
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import Problem, problem_of
-from quorumbook.cluster.web.stream.messages import (
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import Problem, problem_of
+from quorumbook.cluster.services.web.stream.messages import (
     BookSnapshot,
     BookUpdate,
     Channel,
@@ -16,11 +16,11 @@ from quorumbook.cluster.web.stream.messages import (
     TradesMessage,
     encode,
 )
-from quorumbook.cluster.web.stream.topics import DEPTH_MAX, TRADES_MAX
-from quorumbook.cluster.web.venue.kept_feeds import KeptFeeds
-from quorumbook.cluster.web.venue.market_feed import Change, MarketFeed
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.views.market_views import Trade, ticker_view
+from quorumbook.cluster.services.web.stream.topics import DEPTH_MAX, TRADES_MAX
+from quorumbook.cluster.services.web.venue.kept_feeds import KeptFeeds
+from quorumbook.cluster.services.web.venue.market_feed import Change, MarketFeed
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.views.market_views import Trade, ticker_view
 
 _AGAIN_SECONDS: Final = 1.0
 

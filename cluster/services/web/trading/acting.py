@@ -21,26 +21,26 @@ from quorumbook.client import (
     Reply,
     SessionOverError,
 )
-from quorumbook.cluster.venue.live_orders import live_orders
-from quorumbook.cluster.web.fairness.command_queue import PART_SIZE
-from quorumbook.cluster.web.fairness.metering import MISSED_CANCEL_SECONDS
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor, note_wait
-from quorumbook.cluster.web.http.problems import (
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.web.fairness.command_queue import PART_SIZE
+from quorumbook.cluster.services.web.fairness.metering import MISSED_CANCEL_SECONDS
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
+from quorumbook.cluster.services.web.http.problems import (
     UNKNOWN,
     Problem,
     code_name,
     explain,
     problem_of,
 )
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_views import SIDES, Order, Side
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import SIDES, Order, Side
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Scope
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
     from quorumbook.client.record_types.records import OrderRecord
-    from quorumbook.cluster.web.serving.operations import Call
+    from quorumbook.cluster.services.web.serving.operations import Call
 
 _Result = TypeVar("_Result")
 _NO_REFUSALS: Final = frozenset({Code.OK, Code.CLIENT_ORDER_ID_IN_USE, Code.UNKNOWN_ORDER})

@@ -5,8 +5,8 @@ from typing import Final
 
 from quorumbook.client import RejectedError
 from quorumbook.client.record_types.owner_records import ApprovalRecord
-from quorumbook.cluster.web.http.problems import Problem, not_found
-from quorumbook.cluster.web.serving.operations import Call
+from quorumbook.cluster.services.web.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.serving.operations import Call
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 

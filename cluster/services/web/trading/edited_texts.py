@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from quorumbook.cluster.catalogue.tables import Kind
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.runtime.catalogue.tables import Kind
+from quorumbook.cluster.services.web.http.problems import Problem
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from quorumbook.cluster.web.services import Services
+    from quorumbook.cluster.services.web.services import Services
 
 
 async def read_texts(services: Services, markets: Iterable[int]) -> None:

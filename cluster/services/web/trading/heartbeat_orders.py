@@ -7,16 +7,16 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from quorumbook.client import RejectedError
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.heartbeats import FIRST_RULES, expiry_after
-from quorumbook.cluster.web.http.problems import Problem, invalid, problem_of
-from quorumbook.cluster.web.views.meaning import OrderTerms
-from quorumbook.cluster.web.views.order_tags import NEVER, renewable_expiry
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.heartbeats import FIRST_RULES, expiry_after
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, problem_of
+from quorumbook.cluster.services.web.views.meaning import OrderTerms
+from quorumbook.cluster.services.web.views.order_tags import NEVER, renewable_expiry
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.web.serving.operations import Call
+    from quorumbook.cluster.services.web.serving.operations import Call
 
 
 def under_heartbeats(call: Call, order: OrderTerms) -> OrderTerms:

@@ -16,23 +16,28 @@ from typing import TYPE_CHECKING, Final, TypeVar
 
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
-from quorumbook.cluster.web.fairness.waits import Stage, WaitingFor, note_wait
-from quorumbook.cluster.web.http.problems import REJECTED, Problem, ProblemAnswer, problem_of
-from quorumbook.cluster.web.retries import EarlierOrders
-from quorumbook.cluster.web.tracing import NotedOrder
-from quorumbook.cluster.web.trading.acting import act, act_many, note_failure, refusal_of
-from quorumbook.cluster.web.trading.edited_texts import read_texts, refusal_after_edit
-from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS
-from quorumbook.cluster.web.venue.delay_ends import delay_end
-from quorumbook.cluster.web.views.delay_results import after_delay
-from quorumbook.cluster.web.views.meaning import Order, OrderTerms
-from quorumbook.cluster.web.views.order_views import Placed, placed_with
+from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
+from quorumbook.cluster.services.web.http.problems import (
+    REJECTED,
+    Problem,
+    ProblemAnswer,
+    problem_of,
+)
+from quorumbook.cluster.services.web.retries import EarlierOrders
+from quorumbook.cluster.services.web.tracing import NotedOrder
+from quorumbook.cluster.services.web.trading.acting import act, act_many, note_failure, refusal_of
+from quorumbook.cluster.services.web.trading.edited_texts import read_texts, refusal_after_edit
+from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.services.web.venue.delay_ends import delay_end
+from quorumbook.cluster.services.web.views.delay_results import after_delay
+from quorumbook.cluster.services.web.views.meaning import Order, OrderTerms
+from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
     from quorumbook.client.commands.order_entry import OrderEntry
-    from quorumbook.cluster.web.serving.operations import Call
-    from quorumbook.cluster.web.venue.account_feed import AccountFeed
+    from quorumbook.cluster.services.web.serving.operations import Call
+    from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
 
 _Answer = TypeVar("_Answer")
 TERMS: Final = (

@@ -6,16 +6,16 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from quorumbook.client import QuoteLeg, RejectedError, Reply
-from quorumbook.cluster.web.http.problems import Problem, problem_of
-from quorumbook.cluster.web.trading.acting import act
-from quorumbook.cluster.web.trading.heartbeat_orders import require_rules
-from quorumbook.cluster.web.trading.placing import answer_without_sending
-from quorumbook.cluster.web.views.meaning import OrderTerms
-from quorumbook.cluster.web.views.order_views import Placed, placed_with
+from quorumbook.cluster.services.web.http.problems import Problem, problem_of
+from quorumbook.cluster.services.web.trading.acting import act
+from quorumbook.cluster.services.web.trading.heartbeat_orders import require_rules
+from quorumbook.cluster.services.web.trading.placing import answer_without_sending
+from quorumbook.cluster.services.web.views.meaning import OrderTerms
+from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain import since
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.web.serving.operations import Call
+    from quorumbook.cluster.services.web.serving.operations import Call
 
 
 async def place_quote(

@@ -13,10 +13,10 @@ from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import DelayEnded, OrderFilled
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past_events import past_executions
-from quorumbook.cluster.web.views.meaning import Order
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.past_events import past_executions
+from quorumbook.cluster.services.web.views.meaning import Order
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""

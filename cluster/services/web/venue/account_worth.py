@@ -22,8 +22,8 @@ from quorumbook.client.valuation import (
     proposed_result,
     value_of,
 )
-from quorumbook.cluster.web.venue.market_prices import read_prices
-from quorumbook.cluster.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.market_prices import read_prices
+from quorumbook.cluster.services.web.venue.markets import Markets
 from quorumbook.node.domain.terms import Intent, LegResult, MarketState, ParlayState
 
 KEPT_SECONDS: Final = 1.0

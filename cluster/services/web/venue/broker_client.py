@@ -9,7 +9,7 @@ from quorumbook.client import Client
 from quorumbook.client.streams.compared_fields import NAMES
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.web.fairness.query_queue import QueryQueue
+from quorumbook.cluster.services.web.fairness.query_queue import QueryQueue
 
 
 class BrokerClient(Client):

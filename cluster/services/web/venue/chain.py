@@ -12,17 +12,20 @@ from weakref import WeakValueDictionary
 import structlog
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.lookups.batch_transactions import BatchTransaction, find_transactions
-from quorumbook.cluster.chain.lookups.freeze import Freeze, confirming_urls, read_freeze
-from quorumbook.cluster.chain.relaying import Token
-from quorumbook.cluster.chain.steps import Result, Steps, run_async
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.shares import Quota, Share
-from quorumbook.cluster.web.http.problems import REFUSED, Problem
-from quorumbook.cluster.web.settings import ChainSettings
-from quorumbook.cluster.web.venue import contract_wallets
-from quorumbook.cluster.web.venue.relayer import RelayerClient
-from quorumbook.cluster.web.venue.vault_queue import FollowedQueue
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
+    BatchTransaction,
+    find_transactions,
+)
+from quorumbook.cluster.runtime.chain.lookups.freeze import Freeze, confirming_urls, read_freeze
+from quorumbook.cluster.runtime.chain.relaying import Token
+from quorumbook.cluster.runtime.chain.steps import Result, Steps, run_async
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share
+from quorumbook.cluster.services.web.http.problems import REFUSED, Problem
+from quorumbook.cluster.services.web.settings import ChainSettings
+from quorumbook.cluster.services.web.venue import contract_wallets
+from quorumbook.cluster.services.web.venue.relayer import RelayerClient
+from quorumbook.cluster.services.web.venue.vault_queue import FollowedQueue
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable
 from typing import Final
 
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.venue.past import Past
-from quorumbook.cluster.web.views.market_details import CLOSED_STATES
+from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES
 
 _READ_AGAIN_SECONDS: Final = 5.0
 _TIMER_DELAY_NS: Final = 5 * 10**9

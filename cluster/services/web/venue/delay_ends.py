@@ -6,9 +6,9 @@ from typing import Final
 
 from quorumbook.client import Reply
 from quorumbook.client.record_types.records import DelayResultRecord
-from quorumbook.cluster.web.fairness.waits import Stage, note_wait
-from quorumbook.cluster.web.venue.account_feed import FILLS_SECONDS, AccountFeed
-from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.fairness.waits import Stage, note_wait
+from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS, AccountFeed
+from quorumbook.cluster.services.web.venue.exchange import Exchange
 
 _EARLY_SECONDS: Final = 0.1
 """The delay began before its reply came."""

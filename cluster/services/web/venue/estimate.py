@@ -5,9 +5,9 @@ from typing import Final, NamedTuple
 
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import ScheduleRecord
-from quorumbook.cluster.web.http.problems import code_name, explain
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_views import (
+from quorumbook.cluster.services.web.http.problems import code_name, explain
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import (
     Money,
     Previewed,
     PreviewedFill,

@@ -10,7 +10,7 @@ import structlog
 
 from quorumbook.client import Client, ClientError, NotConnectedError, SessionOverError
 from quorumbook.client.commands.order_entry import OrderEntry
-from quorumbook.cluster.web.venue.withdrawals import UnsettledWithdrawals
+from quorumbook.cluster.services.web.venue.withdrawals import UnsettledWithdrawals
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 

@@ -16,8 +16,8 @@ from quorumbook.client import ClientError
 from quorumbook.client.streams.reader import Answer, Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.web.fairness.metering import QUERY_SECONDS, Meter
-from quorumbook.cluster.web.venue.broker_client import BrokerClient
+from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, Meter
+from quorumbook.cluster.services.web.venue.broker_client import BrokerClient
 from quorumbook.node.protocol.messages import MAX_QUERIES
 
 PATIENCE_SECONDS: Final = 1.0

@@ -8,12 +8,12 @@ from contextlib import suppress
 from typing import Final
 
 from quorumbook.client import NotConnectedError
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA
 
 WAIT_SECONDS: Final = 3.0

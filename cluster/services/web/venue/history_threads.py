@@ -9,10 +9,10 @@ from contextvars import ContextVar
 from typing import Final, TypeVar
 from weakref import WeakValueDictionary
 
-from quorumbook.cluster.web.fairness.metering import Meter, charged
-from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX
-from quorumbook.cluster.web.fairness.shares import Quota, Share
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.fairness.metering import Meter, charged
+from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX
+from quorumbook.cluster.services.web.fairness.shares import Quota, Share
+from quorumbook.cluster.services.web.http.problems import Problem
 
 THREADS: Final = 8
 THREADS_PER_ASKER: Final = 2

@@ -8,8 +8,8 @@ from typing import Any, Final, Generic, Protocol, TypeVar
 
 import structlog
 
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import refused
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import refused
 
 IN_USE_SECONDS: Final = 5.0
 """A feed counts as used for so long after it was returned: its caller may not listen yet."""

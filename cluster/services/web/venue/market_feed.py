@@ -12,12 +12,12 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.event_types.public_events import DepthChanged, Fill, GridChanged
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.past import Past
-from quorumbook.cluster.web.venue.past_events import past_fills, recorded_fills
-from quorumbook.cluster.web.views.amounts import price_text, shares_text
-from quorumbook.cluster.web.views.market_views import Book, Level, Trade, trade_view
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.venue.past_events import past_fills, recorded_fills
+from quorumbook.cluster.services.web.views.amounts import price_text, shares_text
+from quorumbook.cluster.services.web.views.market_views import Book, Level, Trade, trade_view
 from quorumbook.node.domain.terms import BID
 
 TRADES_KEPT: Final = 100

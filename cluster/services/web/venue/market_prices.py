@@ -13,8 +13,8 @@ from quorumbook.client.valuation import (
     has_winner,
     proposed_result,
 )
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.views.market_details import CLOSED_STATES
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

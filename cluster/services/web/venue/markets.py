@@ -15,12 +15,16 @@ from quorumbook.client.record_types.records import (
     ScheduleRecord,
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.venue.closing_schedule import ClosingSchedule
-from quorumbook.cluster.web.venue.closing_times import ClosingTimes
-from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS, MarketLists, read_terms
-from quorumbook.cluster.web.venue.past import Past
-from quorumbook.cluster.web.views.market_details import CLOSED_STATES, Details
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.venue.closing_schedule import ClosingSchedule
+from quorumbook.cluster.services.web.venue.closing_times import ClosingTimes
+from quorumbook.cluster.services.web.venue.market_lists import (
+    UNUSED_SECONDS,
+    MarketLists,
+    read_terms,
+)
+from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0

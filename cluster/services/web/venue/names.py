@@ -1,7 +1,7 @@
 """Exact names of events and markets, for the APIs of other exchanges."""
 
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.web.catalogue import Catalogue, Kind, slug_of
+from quorumbook.cluster.services.web.catalogue import Catalogue, Kind, slug_of
 
 
 def is_named(

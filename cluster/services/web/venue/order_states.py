@@ -23,10 +23,10 @@ from quorumbook.client.event_types.private_events import (
 )
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.views.account_events import OrderState
-from quorumbook.cluster.web.views.meaning import Order
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.views.account_events import OrderState
+from quorumbook.cluster.services.web.views.meaning import Order
 
 SECONDS: Final = 1.0
 """If the exchange takes longer, events are sent with what they say themselves."""

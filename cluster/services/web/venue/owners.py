@@ -15,7 +15,7 @@ from quorumbook.client.record_types.records import parse_accounts
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.transport.connection import Connection
-from quorumbook.cluster.venue.play_money import MARK_ACCOUNT, currency_in
+from quorumbook.cluster.runtime.venue.play_money import MARK_ACCOUNT, currency_in
 from quorumbook.node.protocol.messages import ACCOUNTS, VENUE
 
 WAIT_SECONDS: Final = 10.0

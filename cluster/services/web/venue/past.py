@@ -27,12 +27,12 @@ from quorumbook.client.history.source import (
     require_readable,
 )
 from quorumbook.client.streams.reader import Reader
-from quorumbook.cluster.catalogue.store import Store, too_slow
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.fairness.waits import Stage, note_wait
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.venue.history_threads import HistoryThreads, asker
-from quorumbook.cluster.web.venue.owners import Owners
+from quorumbook.cluster.runtime.catalogue.store import Store, too_slow
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.fairness.waits import Stage, note_wait
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads, asker
+from quorumbook.cluster.services.web.venue.owners import Owners
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 DAY_NS: Final = 86_400 * 10**9

@@ -9,8 +9,8 @@ from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.web.venue.exchange import Exchange
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.services.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.node.domain.events import FILL
 
 TRADES_EVENTS: Final = 1_000

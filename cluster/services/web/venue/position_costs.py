@@ -20,10 +20,10 @@ from quorumbook.client.event_types.private_events import (
 from quorumbook.client.event_types.vault_events import SharesMoved
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import PositionRecord
-from quorumbook.cluster.venue.position_cost import Position
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.history_lag import HistoryLag
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.runtime.venue.position_cost import Position
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.history_lag import HistoryLag
+from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, SELL_YES
 
 _UNLOCKING = OrderClosed | OrderReduced | OrderAmended | OrderRested

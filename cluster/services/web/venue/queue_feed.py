@@ -4,8 +4,8 @@ import asyncio
 from typing import Any, Final
 
 from quorumbook.client.streams.order_queues import OrderFeed, OrderQueues
-from quorumbook.cluster.web.http.problems import refused
-from quorumbook.cluster.web.venue.exchange import Exchange
+from quorumbook.cluster.services.web.http.problems import refused
+from quorumbook.cluster.services.web.venue.exchange import Exchange
 
 _WAIT_SECONDS: Final = 2.0
 

@@ -5,7 +5,7 @@ from typing import Final, TypeVar
 import msgspec
 import structlog
 
-from quorumbook.cluster.chain.relaying import (
+from quorumbook.cluster.runtime.chain.relaying import (
     SEND_PATH,
     TERMS_PATH,
     Progress,
@@ -13,7 +13,7 @@ from quorumbook.cluster.chain.relaying import (
     Terms,
     TermsRequest,
 )
-from quorumbook.cluster.web.settings import endpoint_of
+from quorumbook.cluster.services.web.settings import endpoint_of
 from quorumbook.config.outgoing.messages import Request, RequestError, Retry, url_of
 
 _SECONDS: Final = 1.5

@@ -3,10 +3,10 @@
 from collections import Counter
 from typing import NamedTuple
 
-from quorumbook.cluster.chain.steps import Steps, number_of
-from quorumbook.cluster.chain.vault_chain import DEPOSITED
-from quorumbook.cluster.chain.vault_events import find_logs
-from quorumbook.cluster.chain.vault_interface import Interface, vault_interface
+from quorumbook.cluster.runtime.chain.steps import Steps, number_of
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED
+from quorumbook.cluster.runtime.chain.vault_events import find_logs
+from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
 
 _CHECKED_MAX = 100
 

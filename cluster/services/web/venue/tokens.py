@@ -1,6 +1,6 @@
 """Outcome tokens: one number for YES or NO of a market, as other exchanges have them."""
 
-from quorumbook.cluster.web.views.order_views import Outcome
+from quorumbook.cluster.services.web.views.order_views import Outcome
 
 
 def token_of(market: int, outcome: Outcome) -> int:

@@ -6,10 +6,10 @@ from collections.abc import Awaitable, Callable, Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.chain.steps import Steps
-from quorumbook.cluster.chain.withdrawal_index import Payment, WithdrawalIndex
-from quorumbook.cluster.chain.withdrawal_queue import Queued
-from quorumbook.cluster.web.fairness.metering import shared_task
+from quorumbook.cluster.runtime.chain.steps import Steps
+from quorumbook.cluster.runtime.chain.withdrawal_index import Payment, WithdrawalIndex
+from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued
+from quorumbook.cluster.services.web.fairness.metering import shared_task
 
 EVERY_SECONDS: Final = 1.0
 _OLD_SECONDS: Final = 5.0

@@ -6,7 +6,7 @@ from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.owner_records import WithdrawalRecord
-from quorumbook.cluster.chain.payload import read as read_payload
+from quorumbook.cluster.runtime.chain.payload import read as read_payload
 
 BATCHES_MAX: Final = 100
 """Batches to look at where nobody can say which of them the vault has taken."""

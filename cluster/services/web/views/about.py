@@ -4,7 +4,7 @@ from typing import Annotated, Final
 
 import msgspec
 
-from quorumbook.cluster.web.views.choices import one_of
+from quorumbook.cluster.services.web.views.choices import one_of
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 MS: Final = NANOSECONDS_PER_SECOND // 1_000

@@ -5,7 +5,7 @@ from typing import Final
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from quorumbook.cluster.web.views.order_views import Force, Outcome, Side
+from quorumbook.cluster.services.web.views.order_views import Force, Outcome, Side
 
 
 class _Event(msgspec.Struct, tag_field="kind", kw_only=True, forbid_unknown_fields=True):

@@ -7,9 +7,9 @@ from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.market_views import MS
-from quorumbook.cluster.web.views.order_views import SIDES, liquidity_name, open_order
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.market_views import MS
+from quorumbook.cluster.services.web.views.order_views import SIDES, liquidity_name, open_order
 from quorumbook.node.domain.terms import CloseReason, ParlayState, WithdrawalState
 
 _REASONS: Final = {int(one): one.name.lower() for one in CloseReason}

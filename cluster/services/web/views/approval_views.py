@@ -7,10 +7,10 @@ from msgspec import Meta
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.record_types.owner_records import ApprovalRecord
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.views.amounts import MONEY_PLACES, Amount, money_text
-from quorumbook.cluster.web.views.order_views import read_units
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
+from quorumbook.cluster.services.web.views.order_views import read_units
 from quorumbook.node.domain.commands import EVENT_ENTRY, MAX_SLOT
 from quorumbook.node.domain.units import MAX_SUPPLY, NANOSECONDS_PER_SECOND
 from quorumbook.node.wallet.approval import ENTRIES

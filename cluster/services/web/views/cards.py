@@ -5,10 +5,10 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.views.about import SeriesPeriod
-from quorumbook.cluster.web.views.choices import KindName, StateName
-from quorumbook.cluster.web.views.market_views import EventView, Proposal
-from quorumbook.cluster.web.views.odds import likeliest_first
+from quorumbook.cluster.services.web.views.about import SeriesPeriod
+from quorumbook.cluster.services.web.views.choices import KindName, StateName
+from quorumbook.cluster.services.web.views.market_views import EventView, Proposal
+from quorumbook.cluster.services.web.views.odds import likeliest_first
 
 MARKETS_SHOWN: Final = 2
 

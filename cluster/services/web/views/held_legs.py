@@ -5,9 +5,9 @@ from typing import Annotated
 import msgspec
 
 from quorumbook.client.parlay_legs import ParlayLeg
-from quorumbook.cluster.web.views.amounts import price_text
-from quorumbook.cluster.web.views.choices import one_of
-from quorumbook.cluster.web.views.order_views import Outcome
+from quorumbook.cluster.services.web.views.amounts import price_text
+from quorumbook.cluster.services.web.views.choices import one_of
+from quorumbook.cluster.services.web.views.order_views import Outcome
 from quorumbook.node.domain.terms import LegResult
 
 

@@ -11,18 +11,18 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.streams.tickers import Ticker
-from quorumbook.cluster.catalogue.cancellation import CANCELLED
-from quorumbook.cluster.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
-from quorumbook.cluster.web.views.about import About, Evidence, SeriesPeriod, TextChange
-from quorumbook.cluster.web.views.amounts import (
+from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
+from quorumbook.cluster.services.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
+from quorumbook.cluster.services.web.views.about import About, Evidence, SeriesPeriod, TextChange
+from quorumbook.cluster.services.web.views.amounts import (
     PRICE_PLACES,
     optional_price,
     price_text,
     shares_text,
     write_amount,
 )
-from quorumbook.cluster.web.views.choices import KindName, SideName, StateName, row_of
-from quorumbook.cluster.web.views.market_details import CLOSED_STATES, Details
+from quorumbook.cluster.services.web.views.choices import KindName, SideName, StateName, row_of
+from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
 from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState, ResolutionStage
 
 SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "price"}

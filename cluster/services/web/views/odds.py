@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from decimal import ROUND_HALF_UP, Decimal
 from typing import Final
 
-from quorumbook.cluster.web.views.market_views import CLOSED_NAMES, MarketView
+from quorumbook.cluster.services.web.views.market_views import CLOSED_NAMES, MarketView
 
 _ANSWERS_NAMED: Final = 3
 

@@ -15,8 +15,8 @@ from quorumbook.client import NewOrder
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.previews import Preview
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.http.problems import code_name, explain, invalid, not_found
-from quorumbook.cluster.web.views.amounts import (
+from quorumbook.cluster.services.web.http.problems import code_name, explain, invalid, not_found
+from quorumbook.cluster.services.web.views.amounts import (
     MONEY_PLACES,
     PRICE_PLACES,
     SHARES_PLACES,
@@ -29,9 +29,9 @@ from quorumbook.cluster.web.views.amounts import (
     shares_text,
     write_amount,
 )
-from quorumbook.cluster.web.views.meaning import Order as Order  # noqa: PLC0414 - a released name
-from quorumbook.cluster.web.views.meaning import OrderTerms, change_terms, order_terms
-from quorumbook.cluster.web.views.order_tags import as_signed
+from quorumbook.cluster.services.web.views.meaning import Order as Order  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.web.views.meaning import OrderTerms, change_terms, order_terms
+from quorumbook.cluster.services.web.views.order_tags import as_signed
 from quorumbook.node.domain.terms import Intent, Liquidity, OrderFlag, SelfTrade, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 

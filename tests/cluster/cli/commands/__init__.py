@@ -1,1 +1,1 @@
-"""Tests of `cluster/commands`."""
+"""Tests of `cluster/cli/commands`."""

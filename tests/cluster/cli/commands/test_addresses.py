@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from eth_utils.address import to_checksum_address
 
-from quorumbook.cluster.settlement.settler.running import open_chain
+from quorumbook.cluster.services.settlement.settler.running import open_chain
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 

@@ -6,12 +6,12 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.commands.options.amounts import Amount
-from quorumbook.cluster.commands.options.durations import DURATION, Duration
-from quorumbook.cluster.commands.options.timestamps import TIME, TIME_OR_NEVER
-from quorumbook.cluster.commands.options.values import SECONDS
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.cli.commands.options.amounts import Amount
+from quorumbook.cluster.cli.commands.options.durations import DURATION, Duration
+from quorumbook.cluster.cli.commands.options.timestamps import TIME, TIME_OR_NEVER
+from quorumbook.cluster.cli.commands.options.values import SECONDS
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain.units import MAX_SUPPLY, MICRO_USDC_PER_USDC, PRICE_SCALE
 
 PRICE = Amount("price", PRICE_SCALE, PRICE_SCALE)

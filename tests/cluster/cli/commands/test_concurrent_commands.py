@@ -11,15 +11,15 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import (
     Plan,
     create_deployment,
     holds_cluster,
     open_deployment,
     open_to_stop,
 )
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.config import Endpoint
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import PATIENCE_SECONDS, wait_until
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 
 _PROGRAM = (
     "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"
-    "from quorumbook.cluster.app import main; main()"
+    "from quorumbook.cluster.cli.app import main; main()"
 )
 
 

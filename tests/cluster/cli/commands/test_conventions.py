@@ -13,13 +13,13 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.client.commands.accounts import Budget
-from quorumbook.cluster.app import app, main
-from quorumbook.cluster.commands.options.order_options import order_of
-from quorumbook.cluster.commands.options.values import PRICE, SHARES, USDC, owner_of
-from quorumbook.cluster.commands.risk_agents import changes_of
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.output.console import price, shares, usdc
-from quorumbook.cluster.output.source_commit import source_commit
+from quorumbook.cluster.cli.app import app, main
+from quorumbook.cluster.cli.commands.options.order_options import order_of
+from quorumbook.cluster.cli.commands.options.values import PRICE, SHARES, USDC, owner_of
+from quorumbook.cluster.cli.commands.risk_agents import changes_of
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.output.console import price, shares, usdc
+from quorumbook.cluster.runtime.output.source_commit import source_commit
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import TimeInForce
 from tests.support.paths import ROOT
@@ -111,9 +111,10 @@ def test_old_name_key_means_the_same_as_each_new_name(path: str, name: str) -> N
 @pytest.mark.integration
 def test_top_level_help_imports_no_slow_modules() -> None:
     program = (
-        "import sys; from quorumbook.cluster.app import app;"
+        "import sys; from quorumbook.cluster.cli.app import app;"
         "app.main(['--help'], standalone_mode=False);"
-        "ours = ['quorumbook.' + name for name in ('node.engine', 'client', 'cluster.load.flow')];"
+        "ours = ['quorumbook.' + name for name in"
+        " ('node.engine', 'client', 'cluster.demo.load.flow')];"
         "slow = ('rich', 'uvloop', *ours);"
         "print([name for name in slow if name in sys.modules])"
     )
@@ -289,7 +290,7 @@ def test_unexpected_error_prints_no_traceback_unless_requested(
     def fail(**_: object) -> None:
         raise PermissionError(13, "Permission denied", "/root/book")
 
-    monkeypatch.setattr("quorumbook.cluster.app.app.main", fail)
+    monkeypatch.setattr("quorumbook.cluster.cli.app.app.main", fail)
     with pytest.raises(SystemExit) as ended:
         main()
     monkeypatch.setenv("QUORUMBOOK_TRACEBACK", "1")

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.commands.doctor_chain import check_chain
+from quorumbook.cluster.cli.commands.doctor_chain import check_chain
 from tests.support.settlement.rpc_provider import KEY, CannedResponse, Provider
 
 pytestmark = pytest.mark.integration

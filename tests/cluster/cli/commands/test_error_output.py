@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster import __main__ as program
-from quorumbook.cluster.app import app
-from quorumbook.cluster.output.failure import reason_of
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.output.failure import reason_of
 
 pytestmark = pytest.mark.slow
 
@@ -104,7 +104,7 @@ def test_exception_without_a_message_still_gets_a_reason() -> None:
 def test_exit_code_set_by_a_command_is_kept() -> None:
     """`settlement reconcile` sets an exit code when it finds a difference."""
     program = (
-        "import click; from quorumbook.cluster.app import app, main;"
+        "import click; from quorumbook.cluster.cli.app import app, main;"
         "ending = lambda: click.get_current_context().exit(3);"
         "app.get_command = lambda *_: click.Command('ending', callback=ending);"
         "main()"

@@ -9,8 +9,8 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.output.error_hints import ADVICE, VAULT_ADVICE
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.output.error_hints import ADVICE, VAULT_ADVICE
 
 STARTS_PROCESSES = {"bench", "demo", "up"}
 """These commands would create a cluster. All others report that there is none."""

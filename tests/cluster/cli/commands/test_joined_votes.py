@@ -8,18 +8,18 @@ from typing import Any
 import orjson
 import pytest
 
-from quorumbook.cluster.catalogue.tables import Kind, own_entry
-from quorumbook.cluster.catalogue.team_names import names_digest
-from quorumbook.cluster.commands import event_results
-from quorumbook.cluster.commands.options import titles
-from quorumbook.cluster.commands.options.titles import catalogue_of, keep_texts
-from quorumbook.cluster.commands.venue_access import read, trade
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.markets.model import evidence_hash
+from quorumbook.cluster.cli.commands import event_results
+from quorumbook.cluster.cli.commands.options import titles
+from quorumbook.cluster.cli.commands.options.titles import catalogue_of, keep_texts
+from quorumbook.cluster.cli.commands.venue_access import read, trade
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.catalogue.tables import Kind, own_entry
+from quorumbook.cluster.runtime.catalogue.team_names import names_digest
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
-from tests.cluster.commands.test_protection import SECOND, VOTED, id_in
+from tests.cluster.cli.commands.test_protection import SECOND, VOTED, id_in
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

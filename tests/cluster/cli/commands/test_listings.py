@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
+from quorumbook.cluster.cli.app import app
 from tests.support.terminal import Terminal, running_cluster
 
 pytestmark = pytest.mark.integration

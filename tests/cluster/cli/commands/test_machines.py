@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import stop_nodes
-from quorumbook.cluster.local.same_state import await_same_state
-from quorumbook.cluster.web.processes import find_web, health_of
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import stop_nodes
+from quorumbook.cluster.runtime.local.same_state import await_same_state
+from quorumbook.cluster.services.web.processes import find_web, health_of
 from tests.support.machines import HOSTS, Machines, files_in
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import start_node
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import start_node
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from quorumbook.cluster.commands import node
+from quorumbook.cluster.cli.commands import node
 from quorumbook.node.telemetry.logs import LogFile
 
 

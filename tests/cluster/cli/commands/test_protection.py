@@ -11,9 +11,9 @@ import pytest
 
 from quorumbook.client import Client
 from quorumbook.client.errors import QueryRefusedError
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -18,8 +18,8 @@ pytestmark = pytest.mark.integration
 PROGRAM = """\
 import fcntl, termios
 fcntl.ioctl(0, termios.TIOCSCTTY, 0)
-from quorumbook.cluster.commands.options.launch_options import ask_invitation
-from quorumbook.cluster.commands.options.questions import ask_hidden, require_yes
+from quorumbook.cluster.cli.commands.options.launch_options import ask_invitation
+from quorumbook.cluster.cli.commands.options.questions import ask_hidden, require_yes
 from quorumbook.config.locked_files import ask_passphrase
 print(repr({call}))
 """
@@ -78,4 +78,7 @@ def test_only_the_shared_functions_ask_questions() -> None:
         for file in (ROOT / folder).rglob("*.py")
         if "node_modules" not in file.parts and asking.search(file.read_text())
     }
-    assert found == {Path("cluster/commands/options/questions.py"), Path("config/locked_files.py")}
+    assert found == {
+        Path("cluster/cli/commands/options/questions.py"),
+        Path("config/locked_files.py"),
+    }

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 import pytest
 
 from quorumbook import Intent
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.settlement.account_check import compare_accounts
-from quorumbook.cluster.settlement.bound_vault import await_settled
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.settlement.account_check import compare_accounts
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from tests.support.exchanges import Operators, running_exchange
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, ClientError
-from quorumbook.cluster.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.released import comparison
 from tests.released.installed import Installed, replayed, unpack

@@ -12,13 +12,13 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.load.demonstration import await_agreement, free_base_port
-from quorumbook.cluster.load.flow import write_flow
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import await_leader, await_stopped, start_node
-from quorumbook.cluster.local.status import fetch, fetch_status
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import await_agreement, free_base_port
+from quorumbook.cluster.demo.load.flow import write_flow
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, await_stopped, start_node
+from quorumbook.cluster.runtime.local.status import fetch, fetch_status
 from tests.support.terminal import Terminal
 from tests.support.waiting import PATIENCE_SECONDS, wait_until
 
@@ -266,7 +266,7 @@ def test_signal_during_up_leaves_no_node_running(tmp_path: Path, kind: signal.Si
     deployment = create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev"))
     program = (
         "import signal; signal.signal(signal.SIGINT, signal.default_int_handler);"
-        "from quorumbook.cluster.app import main; main()"
+        "from quorumbook.cluster.cli.app import main; main()"
     )
     starting = subprocess.Popen(
         [sys.executable, "-c", program, "up", "--data", str(deployment.root)],

@@ -6,11 +6,11 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.machines.roles import Grant, Roles, write_roles
-from quorumbook.cluster.settlement.bound_vault import await_settled
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.machines.roles import Grant, Roles, write_roles
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
 from tests.support.terminal import Terminal
 

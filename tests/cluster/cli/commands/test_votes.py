@@ -3,8 +3,8 @@
 import pytest
 
 from quorumbook.client.record_types.key_records import KeyRecord
-from quorumbook.cluster.monitoring.protection_checks import Protection, judge
-from quorumbook.cluster.venue.votes import describe
+from quorumbook.cluster.operations.monitoring.protection_checks import Protection, judge
+from quorumbook.cluster.runtime.venue.votes import describe
 from quorumbook.node.domain import role_table
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.terms import PauseScope, Role, Scope

@@ -1,1 +1,1 @@
-"""Tests of `cluster/load`."""
+"""Tests of `cluster/demo/load`."""

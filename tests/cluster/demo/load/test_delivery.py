@@ -2,7 +2,7 @@
 
 import asyncio
 
-from quorumbook.cluster.load.delivery import Delivery
+from quorumbook.cluster.demo.load.delivery import Delivery
 from quorumbook.node.domain.replies import REPLY_SIZE
 
 MS = 1_000_000

@@ -14,16 +14,16 @@ from click.testing import CliRunner
 from playwright.sync_api import Browser, Page, expect
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.example_exchange import EXAMPLE, port_in_use
-from quorumbook.cluster.local.side_processes import SETTLEMENT, found
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.source import Simulated, parse_source
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.example_exchange import EXAMPLE, port_in_use
+from quorumbook.cluster.operations.deploy.programs import OTHER_FOLDERS
+from quorumbook.cluster.runtime.local.side_processes import SETTLEMENT, found
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.source import Simulated, parse_source
 from tests.benchmarks.default_bets import KINDS, place_default_bets
-from tests.cluster.web.test_page import chromium  # noqa: F401 - a fixture
+from tests.cluster.services.web.test_page import chromium  # noqa: F401 - a fixture
 from tests.support.demo import Demo, running_demo
 from tests.support.reference.league import offer_in
 from tests.support.terminal import Terminal

@@ -5,17 +5,17 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.demo_server import DemoServer, demo_server
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.load.example_exchange import strip_on_page
-from quorumbook.cluster.load.simulated_league import SimulatedLeague
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment
-from quorumbook.cluster.local.processes import (
+from quorumbook.cluster.demo.load.demo_server import DemoServer, demo_server
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.demo.load.example_exchange import strip_on_page
+from quorumbook.cluster.demo.load.simulated_league import SimulatedLeague
+from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import (
     await_leader,
     start_nodes,
     stop_all,
 )
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.services.web.settings import load_settings
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser
 

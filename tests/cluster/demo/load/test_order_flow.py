@@ -7,7 +7,7 @@ from struct import unpack_from
 
 import pytest
 
-from quorumbook.cluster.load.flow import (
+from quorumbook.cluster.demo.load.flow import (
     PLACE,
     REDUCE,
     TAKE,
@@ -16,7 +16,7 @@ from quorumbook.cluster.load.flow import (
     read_flow,
     write_flow,
 )
-from quorumbook.cluster.load.flow_frames import (
+from quorumbook.cluster.demo.load.flow_frames import (
     FRAME_SIZE,
     MAKERS,
     TAKER,
@@ -24,8 +24,8 @@ from quorumbook.cluster.load.flow_frames import (
     participant,
     split,
 )
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.flow_rejections import (
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.flow_rejections import (
     GONE,
     NEVER_PLACED,
     PLACED_TWICE,

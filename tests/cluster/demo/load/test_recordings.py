@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.flow import FlowError, read_flow
-from quorumbook.cluster.parsing.written_numbers import written_number
+from quorumbook.cluster.demo.load.flow import FlowError, read_flow
+from quorumbook.cluster.runtime.parsing.written_numbers import written_number
 
 CLEAN = """\
 t_ms,market,action,ref,side,price,lots

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from quorumbook.cluster.load.ticker import call_every_tick
+from quorumbook.cluster.demo.load.ticker import call_every_tick
 
 
 def test_each_step_runs_until_it_ends_and_the_timer_starts_again() -> None:

@@ -9,15 +9,15 @@ import pytest
 from click.testing import CliRunner
 from msgspec import structs
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.rehearsal.local_file import local_file
+from quorumbook.cluster.demo.rehearsal.rehearsing import rehearsal_of
+from quorumbook.cluster.operations.public_file.exchange_file import (
     exchange_text,
     parse_exchange,
     read_exchange,
 )
-from quorumbook.cluster.rehearsal.local_file import local_file
-from quorumbook.cluster.rehearsal.rehearsing import rehearsal_of
-from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC, REFUSALS
+from tests.cluster.operations.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC, REFUSALS
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 

@@ -1,1 +1,1 @@
-"""Tests of `cluster/deploy`."""
+"""Tests of `cluster/operations/deploy`."""

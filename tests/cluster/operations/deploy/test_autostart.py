@@ -8,9 +8,13 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.deploy.autostart import autostart_state, pause_autostart, save_variables
-from quorumbook.cluster.deploy.autostart_units import unit_files
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.autostart import (
+    autostart_state,
+    pause_autostart,
+    save_variables,
+)
+from quorumbook.cluster.operations.deploy.autostart_units import unit_files
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.support.namespaces.network import Machine, isolated_network
 from tests.support.waiting import wait_until
 

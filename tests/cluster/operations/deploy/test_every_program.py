@@ -11,15 +11,15 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorumbook.cluster.deploy import programs
-from quorumbook.cluster.deploy.programs import PROGRAMS, ProgramKind
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.addresses import is_free
-from quorumbook.cluster.local.deployment import LOCAL_HOST, holds_cluster
-from quorumbook.cluster.local.process_table import signal_lock_holder
-from quorumbook.cluster.local.processes import start_nodes, stop_all, stop_nodes
-from quorumbook.cluster.local.programs import running_program
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy import programs
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS, ProgramKind
+from quorumbook.cluster.runtime.local.addresses import is_free
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, holds_cluster
+from quorumbook.cluster.runtime.local.process_table import signal_lock_holder
+from quorumbook.cluster.runtime.local.processes import start_nodes, stop_all, stop_nodes
+from quorumbook.cluster.runtime.local.programs import running_program
+from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     found,
     lock_file,
@@ -28,11 +28,11 @@ from quorumbook.cluster.local.side_processes import (
     start_again,
     stop_side_processes,
 )
-from quorumbook.cluster.service.probe import NO_ANSWER, OK, ask_health
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.settlement.signers.key_signers import make_key
-from quorumbook.cluster.settlement.signers.remote_signer import RemoteSigner
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, OK, ask_health
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.settlement.signers.key_signers import make_key
+from quorumbook.cluster.services.settlement.signers.remote_signer import RemoteSigner
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
 from tests.support.history.nats_server import nats_server
@@ -51,7 +51,7 @@ NEEDS: Final = {
     "nothing": ("chain",),
 }
 WITH_VAULT: Final = tuple(one for one in PROGRAMS if one is not programs.GRANTER)
-"""Play money rules out a vault. tests/cluster/play checks the same for the granter."""
+"""Play money rules out a vault. tests/cluster/services/play checks the same for the granter."""
 PATIENCE_SECONDS: Final = 120.0
 
 

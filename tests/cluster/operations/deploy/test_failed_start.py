@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.chain.wallet import deploy_development_vault
-from quorumbook.cluster.deploy.history import history_process
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.history import history_process
+from quorumbook.cluster.runtime.chain.wallet import deploy_development_vault
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, make_key
 from tests.support.settlement.development_chain import DEVCHAIN, running
 from tests.support.terminal import Terminal
 

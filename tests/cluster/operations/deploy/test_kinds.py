@@ -5,11 +5,11 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.description import Description
-from quorumbook.cluster.deploy.kinds import Kind, Traits
-from quorumbook.cluster.local.deployment import Plan
-from quorumbook.cluster.machines.roles import read_roles
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.kinds import Kind, Traits
+from quorumbook.cluster.operations.machines.roles import read_roles
+from quorumbook.cluster.runtime.local.deployment import Plan
 from tests.support.terminal import Terminal
 
 PLAN = Plan(3, 7400, "dev")

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.account_check import compare_accounts
-from quorumbook.cluster.settlement.bound_vault import await_settled, settler_file
-from quorumbook.cluster.settlement.settler.running import opened
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.account_check import compare_accounts
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, settler_file
+from quorumbook.cluster.services.settlement.settler.running import opened
 from quorumbook.config import load_settler
 from tests.support.backups import backup_command
 from tests.support.exchanges import Operators, running_exchange

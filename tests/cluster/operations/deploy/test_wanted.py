@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.history import has_history
-from quorumbook.cluster.deploy.programs import BACKUP, OF_MARKETS, PROGRAMS, kind_of
-from quorumbook.cluster.deploy.starter import program_states
-from quorumbook.cluster.deploy.wanted import FILE, forget, read_wanted, want
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.history import has_history
+from quorumbook.cluster.operations.deploy.programs import BACKUP, OF_MARKETS, PROGRAMS, kind_of
+from quorumbook.cluster.operations.deploy.starter import program_states
+from quorumbook.cluster.operations.deploy.wanted import FILE, forget, read_wanted, want
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 OLD_FILES = ("history/output.log", "web-1/web.toml", "claimer/gas.key", "resolver-2/process.lock")
 

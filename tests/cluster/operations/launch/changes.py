@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.launch.applying import apply
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.upkeep import syncing
-from quorumbook.cluster.launch.upkeep.reporter import Reporter
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.output.failure import VotesMissingError
-from quorumbook.cluster.public_file.exchange_file import read_exchange
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.web.settings import WebSettings, load_settings
-from tests.cluster.launch.founders import HOSTS, OTHERS, WEBS, Founders
+from quorumbook.cluster.operations.launch.applying import apply
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.upkeep import syncing
+from quorumbook.cluster.operations.launch.upkeep.reporter import Reporter
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.cluster.services.web.settings import WebSettings, load_settings
+from tests.cluster.operations.launch.founders import HOSTS, OTHERS, WEBS, Founders
 
 BLOCKING = '[access]\ncountry_header = "CF-IPCountry"\nblocked_countries = ["US"]\n'
 

@@ -12,15 +12,15 @@ from typing import Any, Final
 from msgspec import structs
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.joining import Options, join
-from quorumbook.cluster.launch.leader.change_proposals import Request
-from quorumbook.cluster.launch.leading import lead, plan_of
-from quorumbook.cluster.launch.messages import Agreement
-from quorumbook.cluster.launch.operator_folder import own_files
-from quorumbook.cluster.local.deployment import write_key
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text
-from tests.cluster.launch.founders import NODES, FolderMachine, Founders
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.joining import Options, join
+from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.leading import lead, plan_of
+from quorumbook.cluster.operations.launch.messages import Agreement
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, exchange_text
+from quorumbook.cluster.runtime.local.deployment import write_key
+from tests.cluster.operations.launch.founders import NODES, FolderMachine, Founders
 
 NEW_NODE: Final = "127.0.0.14"
 NEW_SERVER: Final = "127.0.0.6"

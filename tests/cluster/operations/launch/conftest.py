@@ -9,7 +9,7 @@ import pytest
 from web3 import HTTPProvider, Web3
 
 from quorumbook.contracts import anvil
-from tests.cluster.launch.founders import Founders
+from tests.cluster.operations.launch.founders import Founders
 from tests.support.free_ports import free_ports
 from tests.support.settlement.development_chain import Development, need_anvil
 from tests.support.waiting import wait_until

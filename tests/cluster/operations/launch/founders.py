@@ -13,17 +13,17 @@ from typing import Final
 
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.invitations import invitations_in, parse_invitation
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.messages import Agreement, Letter
-from quorumbook.cluster.launch.people import Operator, Person
-from quorumbook.cluster.launch.waiting import Waits
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import write_key
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.invitations import invitations_in, parse_invitation
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import Agreement, Letter
+from quorumbook.cluster.operations.launch.people import Operator, Person
+from quorumbook.cluster.operations.launch.waiting import Waits
+from quorumbook.cluster.runtime.local.deployment import write_key
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development
 

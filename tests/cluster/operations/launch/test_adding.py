@@ -6,20 +6,20 @@ from contextlib import ExitStack
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_lost_wallets
-from quorumbook.cluster.launch.operator_folder import own_files
-from quorumbook.cluster.launch.review import check_other_machines, check_proposal
-from quorumbook.cluster.launch.safes import files_in, open_safe
-from quorumbook.cluster.launch.settings import needs_of
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.releases.quorum import Quorum, store_quorum
-from tests.cluster.launch import changes
-from tests.cluster.launch.founders import NODES, WEBS, Founders
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.machine_keys import choose_keys, warn_of_lost_wallets
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.review import check_other_machines, check_proposal
+from quorumbook.cluster.operations.launch.safes import files_in, open_safe
+from quorumbook.cluster.operations.launch.settings import needs_of
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.releases.quorum import Quorum, store_quorum
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.launch import changes
+from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.waiting import wait_until
 

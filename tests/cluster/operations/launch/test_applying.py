@@ -10,30 +10,34 @@ from click.testing import CliRunner
 from msgspec.structs import astuple, replace
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.launch.applying import machines_behind
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.joining import Options, join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.machine_keys import write_machine_safe
-from quorumbook.cluster.launch.messages import public_of
-from quorumbook.cluster.launch.operator_folder import own_files
-from quorumbook.cluster.launch.review import check_proposal
-from quorumbook.cluster.launch.signed_settings import BYTES_MAX, SignedSettings, parse_signed
-from quorumbook.cluster.launch.upkeep import delivery
-from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
-from quorumbook.cluster.launch.upkeep.reporter import Reporter, read_status
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.failure import DeploymentError, VotesMissingError
-from quorumbook.cluster.public_file.exchange_file import read_exchange
-from quorumbook.cluster.releases.quorum import stored_quorum
-from quorumbook.cluster.releases.signing import Statement
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.launch.applying import machines_behind
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.joining import Options, join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.machine_keys import write_machine_safe
+from quorumbook.cluster.operations.launch.messages import public_of
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.review import check_proposal
+from quorumbook.cluster.operations.launch.signed_settings import (
+    BYTES_MAX,
+    SignedSettings,
+    parse_signed,
+)
+from quorumbook.cluster.operations.launch.upkeep import delivery
+from quorumbook.cluster.operations.launch.upkeep.delivery import SettingsBucket
+from quorumbook.cluster.operations.launch.upkeep.reporter import Reporter, read_status
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.releases.quorum import stored_quorum
+from quorumbook.cluster.operations.releases.signing import Statement
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
-from tests.cluster.launch.changes import (
+from tests.cluster.operations.launch.changes import (
     BLOCKING,
     agree,
     changed,
@@ -44,7 +48,7 @@ from tests.cluster.launch.changes import (
     web_file,
     web_settings,
 )
-from tests.cluster.launch.founders import HOSTS, NODES, WEBS, Founders
+from tests.cluster.operations.launch.founders import HOSTS, NODES, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -7,17 +7,19 @@ from pathlib import Path
 import pytest
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch import restored_data
-from quorumbook.cluster.launch.changes import unfinished
-from quorumbook.cluster.launch.changes.rotating import FILE as ROTATION
-from quorumbook.cluster.launch.kept_secrets import passwords_in_use
-from quorumbook.cluster.launch.leader import finishing
-from quorumbook.cluster.launch.leader.change_proposals import Request
-from quorumbook.cluster.launch.messages import Agreement, public_of
-from quorumbook.cluster.launch.operator_folder import gas_key, own_files, write_operator_safe
-from quorumbook.cluster.launch.safes import (
+from quorumbook.cluster.operations.launch import restored_data
+from quorumbook.cluster.operations.launch.changes import unfinished
+from quorumbook.cluster.operations.launch.changes.rotating import FILE as ROTATION
+from quorumbook.cluster.operations.launch.kept_secrets import passwords_in_use
+from quorumbook.cluster.operations.launch.leader import finishing
+from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.messages import Agreement, public_of
+from quorumbook.cluster.operations.launch.operator_folder import (
+    gas_key,
+    own_files,
+    write_operator_safe,
+)
+from quorumbook.cluster.operations.launch.safes import (
     AUTHORITIES,
     FINISHED,
     Safe,
@@ -25,17 +27,19 @@ from quorumbook.cluster.launch.safes import (
     open_safe,
     write_files,
 )
-from quorumbook.cluster.launch.vault import VaultWork
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.launch.vault import VaultWork
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.files import StoreError
 from quorumbook.contracts.deploy import local_account
 from quorumbook.node.domain.terms import Role
-from tests.cluster.launch import changes, changing
-from tests.cluster.launch.changing import NEW_NODE, agreement_of
-from tests.cluster.launch.founders import NODES, WEBS, Founders
+from tests.cluster.operations.launch import changes, changing
+from tests.cluster.operations.launch.changing import NEW_NODE, agreement_of
+from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

@@ -7,21 +7,21 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.launch import messages
-from quorumbook.cluster.launch.changes import rotating
-from quorumbook.cluster.launch.changes.checks import check_new_keys
-from quorumbook.cluster.launch.changes.members import check_members
-from quorumbook.cluster.launch.joining import Options, join
-from quorumbook.cluster.launch.leader.change_proposals import Request
-from quorumbook.cluster.launch.messages import MachineKeys
-from quorumbook.cluster.launch.operator_folder import own_files
-from quorumbook.cluster.launch.review import check_proposal
-from quorumbook.cluster.launch.safes import files_in, unsealed_files_in
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import DeploymentError
-from tests.cluster.launch import changes, changing
-from tests.cluster.launch.changing import ADMINISTRATORS, CHANGE, NEW_NODE, NEW_SERVER
-from tests.cluster.launch.founders import NODES, WEBS, Founders
+from quorumbook.cluster.operations.launch import messages
+from quorumbook.cluster.operations.launch.changes import rotating
+from quorumbook.cluster.operations.launch.changes.checks import check_new_keys
+from quorumbook.cluster.operations.launch.changes.members import check_members
+from quorumbook.cluster.operations.launch.joining import Options, join
+from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.messages import MachineKeys
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.review import check_proposal
+from quorumbook.cluster.operations.launch.safes import files_in, unsealed_files_in
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.launch import changes, changing
+from tests.cluster.operations.launch.changing import ADMINISTRATORS, CHANGE, NEW_NODE, NEW_SERVER
+from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal
 

@@ -6,20 +6,26 @@ from contextlib import ExitStack
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.leader.change_proposals import Request
-from quorumbook.cluster.launch.leading import plan_of
-from quorumbook.cluster.launch.operator_folder import own_files
-from quorumbook.cluster.launch.safes import files_in
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.leading import plan_of
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.safes import files_in
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.node.domain.terms import Role
-from tests.cluster.launch import changes, changing
-from tests.cluster.launch.changing import ADMINISTRATORS, CHANGE, NEW_NODE, NEW_SERVER, agreement_of
-from tests.cluster.launch.founders import NODES, WEBS, FolderMachine, Founders
+from tests.cluster.operations.launch import changes, changing
+from tests.cluster.operations.launch.changing import (
+    ADMINISTRATORS,
+    CHANGE,
+    NEW_NODE,
+    NEW_SERVER,
+    agreement_of,
+)
+from tests.cluster.operations.launch.founders import NODES, WEBS, FolderMachine, Founders
 from tests.support.terminal import Terminal
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -6,13 +6,13 @@ from typing import Any, cast
 
 import pytest
 
-from quorumbook.cluster.launch.upkeep.dump_archive import DumpArchive
-from quorumbook.cluster.launch.upkeep.dumps import dump_database
-from quorumbook.cluster.launch.upkeep.history_load import load_history
-from quorumbook.cluster.releases.services import why_unready
-from tests.cluster.web.test_crowd import Site
-from tests.cluster.web.test_polymarket_api import Program, tokens
-from tests.cluster.web.test_streams import order
+from quorumbook.cluster.operations.launch.upkeep.dump_archive import DumpArchive
+from quorumbook.cluster.operations.launch.upkeep.dumps import dump_database
+from quorumbook.cluster.operations.launch.upkeep.history_load import load_history
+from quorumbook.cluster.operations.releases.services import why_unready
+from tests.cluster.services.web.test_crowd import Site
+from tests.cluster.services.web.test_polymarket_api import Program, tokens
+from tests.cluster.services.web.test_streams import order
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import reference_exchange
 from tests.support.reference.public_file import SERVER

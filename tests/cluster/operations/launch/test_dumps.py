@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.backups.encryption import encrypted_size
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.upkeep import dumps as module
-from quorumbook.cluster.launch.upkeep.dumps import Dumps
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.upkeep import dumps as module
+from quorumbook.cluster.operations.launch.upkeep.dumps import Dumps
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.encryption import encrypted_size
 
 LINE = BackupKey.new().for_reading().line
 

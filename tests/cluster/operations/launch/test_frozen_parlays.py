@@ -14,11 +14,11 @@ from click.testing import CliRunner
 from quorumbook.client import Client
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.commands.settlement.parlay_prices import final_price
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.settlement.bound_vault import await_settled
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.cli.commands.settlement.parlay_prices import final_price
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from quorumbook.node.domain.terms import FIRST_PARLAY, LegResult
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange

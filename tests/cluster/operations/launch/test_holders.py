@@ -2,9 +2,13 @@
 
 from msgspec import structs
 
-from quorumbook.cluster.launch.changes.holders import holders_for_restore, holders_in, known_to
-from quorumbook.cluster.launch.messages import SIGNER, Agreement, MachineKeys, Proposal
-from tests.cluster.machines.example_file import EXAMPLE
+from quorumbook.cluster.operations.launch.changes.holders import (
+    holders_for_restore,
+    holders_in,
+    known_to,
+)
+from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement, MachineKeys, Proposal
+from tests.cluster.operations.machines.example_file import EXAMPLE
 
 ADMINISTRATORS = '[administrators]\nana = ["192.0.2.11", "192.0.2.4"]\nben = "192.0.2.12"\n'
 

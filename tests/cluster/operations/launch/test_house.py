@@ -6,16 +6,16 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets
-from quorumbook.cluster.launch.settings import Local, needs_of, write_folders
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.machines.database_roles import new_passwords
-from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue import clients
-from tests.cluster.launch import changes
-from tests.cluster.launch.founders import OTHERS, FolderMachine, Founders
-from tests.cluster.machines.example_file import EXAMPLE
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets
+from quorumbook.cluster.operations.launch.settings import Local, needs_of, write_folders
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FILE
+from tests.cluster.operations.launch import changes
+from tests.cluster.operations.launch.founders import OTHERS, FolderMachine, Founders
+from tests.cluster.operations.machines.example_file import EXAMPLE
 
 MAKER = "127.0.0.6"
 STRANGER = b"s" * 20

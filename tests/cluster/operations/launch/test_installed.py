@@ -11,16 +11,14 @@ import pytest
 from msgspec.structs import replace
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.backups import backup_key
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.launch import operator_folder, review
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.changes.stores import old_store, store_of
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.letters import Letters, Progress
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.machine_keys import choose_keys, warn_of_other_signers
-from quorumbook.cluster.launch.messages import (
+from quorumbook.cluster.operations.launch import operator_folder, review
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.changes.stores import old_store, store_of
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.letters import Letters, Progress
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.machine_keys import choose_keys, warn_of_other_signers
+from quorumbook.cluster.operations.launch.messages import (
     SIGNER,
     Agreement,
     Restore,
@@ -28,30 +26,41 @@ from quorumbook.cluster.launch.messages import (
     encode,
     public_of,
 )
-from quorumbook.cluster.launch.people import Operator
-from quorumbook.cluster.launch.safes import (
+from quorumbook.cluster.operations.launch.people import Operator
+from quorumbook.cluster.operations.launch.safes import (
     Safe,
     files_in,
     open_safe,
     unsealed_files_in,
     write_files,
 )
-from quorumbook.cluster.launch.settings import Local, hash_of_key, needs_of, write_folders
-from quorumbook.cluster.launch.signed_settings import ChangeStatement, Settings, SignedSettings
-from quorumbook.cluster.launch.upkeep.catching_up import with_newest
-from quorumbook.cluster.launch.upkeep.delivery import SettingsBucket
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.local.deployment import open_deployment, write_key
-from quorumbook.cluster.local.key_transfer import export_keys, install_keys
-from quorumbook.cluster.local.own_key import chosen_key
-from quorumbook.cluster.local.spare_certificates import read_spares, renew
-from quorumbook.cluster.machines.own_keys import public_part
-from quorumbook.cluster.releases.quorum import Quorum
-from quorumbook.cluster.venue.roles import grant_role
+from quorumbook.cluster.operations.launch.settings import (
+    Local,
+    hash_of_key,
+    needs_of,
+    write_folders,
+)
+from quorumbook.cluster.operations.launch.signed_settings import (
+    ChangeStatement,
+    Settings,
+    SignedSettings,
+)
+from quorumbook.cluster.operations.launch.upkeep.catching_up import with_newest
+from quorumbook.cluster.operations.launch.upkeep.delivery import SettingsBucket
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.machines.own_keys import public_part
+from quorumbook.cluster.operations.releases.quorum import Quorum
+from quorumbook.cluster.runtime.local.deployment import open_deployment, write_key
+from quorumbook.cluster.runtime.local.key_transfer import export_keys, install_keys
+from quorumbook.cluster.runtime.local.own_key import chosen_key
+from quorumbook.cluster.runtime.local.spare_certificates import read_spares, renew
+from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.services.backups import backup_key
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
 from quorumbook.config.sealed_files import is_sealed, read_unsealed
 from quorumbook.node.domain.terms import Role
-from tests.cluster.launch.changes import BLOCKING
-from tests.cluster.launch.founders import HOSTS, NODES, OTHERS, WEBS, Founders
+from tests.cluster.operations.launch.changes import BLOCKING
+from tests.cluster.operations.launch.founders import HOSTS, NODES, OTHERS, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

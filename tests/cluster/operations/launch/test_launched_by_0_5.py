@@ -9,18 +9,18 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.launch.machine_keys import write_machine_safe
-from quorumbook.cluster.launch.messages import encode
-from quorumbook.cluster.launch.operator_folder import write_operator_safe
-from quorumbook.cluster.launch.upkeep.configuring import set_up
-from quorumbook.cluster.launch.upkeep.syncing import sync as sync_machine
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.key_transfer import export_keys, install_keys
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.launch.machine_keys import write_machine_safe
+from quorumbook.cluster.operations.launch.messages import encode
+from quorumbook.cluster.operations.launch.operator_folder import write_operator_safe
+from quorumbook.cluster.operations.launch.upkeep.configuring import set_up
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync as sync_machine
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
 from quorumbook.cluster.releases.readable import require_readable
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.key_transfer import export_keys, install_keys
+from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.config.sealed_files import is_sealed
-from tests.cluster.launch.changes import (
+from tests.cluster.operations.launch.changes import (
     BLOCKING,
     agree,
     changed,
@@ -30,7 +30,7 @@ from tests.cluster.launch.changes import (
     web_file,
     web_settings,
 )
-from tests.cluster.launch.founders import NODES, WEBS, Founders
+from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
 from tests.support.releases import unpack_released
 from tests.support.settlement.development_chain import Development
 from tests.support.waiting import wait_until
@@ -38,7 +38,7 @@ from tests.support.waiting import wait_until
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 _LAUNCH = """
 import contextlib, pathlib, sys
-from tests.cluster.launch.founders import Development, Founders, messages
+from tests.cluster.operations.launch.founders import Development, Founders, messages
 assert pathlib.Path(messages.__file__).is_relative_to(pathlib.Path.cwd())
 with contextlib.ExitStack() as ending:
     founders = Founders(pathlib.Path(sys.argv[1]), Development(sys.argv[2], 3), ending)

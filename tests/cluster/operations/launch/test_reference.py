@@ -13,20 +13,24 @@ import pytest
 from msgspec import structs, to_builtins
 
 from quorumbook import Client
-from quorumbook.cluster.backups.backup_key import BackupKey, write_key
-from quorumbook.cluster.commands.options import history_lag
-from quorumbook.cluster.deploy.settings_text import dotted
-from quorumbook.cluster.launch import local_settings
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.invitations import invitations_in
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.settings import limits_of, needs_of
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
-from quorumbook.cluster.venue import clients
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.cli.commands.options import history_lag
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.launch import local_settings
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.invitations import invitations_in
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.settings import limits_of, needs_of
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    ExchangeFile,
+    exchange_text,
+    parse_exchange,
+)
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.services.backups.backup_key import BackupKey, write_key
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config.outgoing.blocking import fetch_internal
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.confirmation.replica_keys import encode_replica_keys

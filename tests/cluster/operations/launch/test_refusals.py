@@ -9,21 +9,27 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain import deployment
-from quorumbook.cluster.launch import vault
-from quorumbook.cluster.launch.approving import approve
-from quorumbook.cluster.launch.invitations import parse_invitation
-from quorumbook.cluster.launch.joining import join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.messages import SIGNER, Letter, Secrets, digest_of, public_of
-from quorumbook.cluster.launch.providers import checked_providers
-from quorumbook.cluster.launch.settings import bucket_variables
-from quorumbook.cluster.launch.waiting import RefusedError
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import read_exchange
-from quorumbook.cluster.settlement.procedures.chain_findings import check_count
+from quorumbook.cluster.operations.launch import vault
+from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.invitations import parse_invitation
+from quorumbook.cluster.operations.launch.joining import join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.messages import (
+    SIGNER,
+    Letter,
+    Secrets,
+    digest_of,
+    public_of,
+)
+from quorumbook.cluster.operations.launch.providers import checked_providers
+from quorumbook.cluster.operations.launch.settings import bucket_variables
+from quorumbook.cluster.operations.launch.waiting import RefusedError
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.runtime.chain import deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.procedures.chain_findings import check_count
 from quorumbook.contracts import deploy
-from tests.cluster.launch.founders import HOSTS, NODES, FolderMachine, Founders
+from tests.cluster.operations.launch.founders import HOSTS, NODES, FolderMachine, Founders
 from tests.support.series_file import SERIES
 
 pytestmark = pytest.mark.integration

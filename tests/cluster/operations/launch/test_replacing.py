@@ -11,19 +11,19 @@ import pytest
 from msgspec.structs import replace
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.history.rebuild import rebuild
-from quorumbook.cluster.launch.installing import Installation
-from quorumbook.cluster.launch.joining import Options, join
-from quorumbook.cluster.launch.leading import launch
-from quorumbook.cluster.launch.machine_keys import WEB_KEYS, write_machine_safe
-from quorumbook.cluster.launch.messages import Agreement, Secrets
-from quorumbook.cluster.launch.safes import files_in
-from quorumbook.cluster.launch.settings import needs_of
-from quorumbook.cluster.launch.voting import active_keys
-from quorumbook.cluster.launch.waiting import RefusedError, Waits
+from quorumbook.cluster.operations.launch.installing import Installation
+from quorumbook.cluster.operations.launch.joining import Options, join
+from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.machine_keys import WEB_KEYS, write_machine_safe
+from quorumbook.cluster.operations.launch.messages import Agreement, Secrets
+from quorumbook.cluster.operations.launch.safes import files_in
+from quorumbook.cluster.operations.launch.settings import needs_of
+from quorumbook.cluster.operations.launch.voting import active_keys
+from quorumbook.cluster.operations.launch.waiting import RefusedError, Waits
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.history.rebuild import rebuild
 from quorumbook.node.domain.terms import Role
-from tests.cluster.launch.founders import NODES, WEBS, FolderMachine, Founders
+from tests.cluster.operations.launch.founders import NODES, WEBS, FolderMachine, Founders
 from tests.support.series_file import SERIES
 from tests.support.settlement.development_chain import Development
 

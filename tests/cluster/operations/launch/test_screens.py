@@ -8,16 +8,22 @@ import pytest
 from msgspec import to_builtins
 from msgspec.structs import replace
 
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.launch import machine, review
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Restore, decode, encode
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
-from quorumbook.cluster.launch.screen import Screen
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.progress import Progress
-from quorumbook.cluster.public_file.exchange_file import parse_exchange
-from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN
+from quorumbook.cluster.operations.launch import machine, review
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    Proposal,
+    Restore,
+    decode,
+    encode,
+)
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.screen import Screen
+from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.progress import Progress
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from tests.cluster.operations.machines.example_file import EXAMPLE, GUARDIAN
 
 LAUNCH = Proposal("ab" * 4, "first", EXAMPLE, {}, b"", b"", "/my backups", "ab" * 32)
 RESTORE = Restore("s3://backups/old", b"", RestorePoint("", "", 9, 1, 0, 2, "", "", ""))

@@ -4,8 +4,8 @@ import pytest
 from click.testing import CliRunner, Result
 from web3.eth import Eth
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import deployment
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import deployment
 from quorumbook.contracts import deploy
 from tests.support.settlement.development_chain import Development
 

@@ -11,10 +11,10 @@ from playwright.sync_api import sync_playwright
 
 from quorumbook.client import Client
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.settlement.bound_vault import await_settled
-from tests.cluster.launch.test_frozen_parlays import USDC, offline
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
+from tests.cluster.operations.launch.test_frozen_parlays import USDC, offline
 from tests.support.reference.bettors import broker_of
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange

@@ -13,18 +13,18 @@ import yaml  # type: ignore[import-untyped]
 from click.testing import CliRunner
 
 from quorumbook.client.local_cluster import find_cluster
-from quorumbook.cluster.app import app
-from quorumbook.cluster.backups.backup_key import key_in
-from quorumbook.cluster.deploy.programs import ProgramKind
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
-from quorumbook.cluster.local.deployment import Plan, open_deployment, read_key
-from quorumbook.cluster.machines.folders import create_exchange
-from quorumbook.cluster.machines.kept_keys import KeptKeys
-from quorumbook.cluster.machines.placement import Placement, Vault, checked_url
-from quorumbook.cluster.machines.roles import read_grants
-from quorumbook.cluster.service.backup_progress import backup_folders
-from quorumbook.cluster.settlement.signers.key_signers import read_key as read_wallet_key
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy.programs import ProgramKind
+from quorumbook.cluster.operations.machines.folders import create_exchange
+from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
+from quorumbook.cluster.operations.machines.placement import Placement, Vault, checked_url
+from quorumbook.cluster.operations.machines.roles import read_grants
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.deployment import Plan, open_deployment, read_key
+from quorumbook.cluster.runtime.service.backup_progress import backup_folders
+from quorumbook.cluster.services.backups.backup_key import key_in
+from quorumbook.cluster.services.settlement.signers.key_signers import read_key as read_wallet_key
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.config.settler import load_settler
 from quorumbook.node.wallet.signature import address_of

@@ -2,15 +2,15 @@
 
 import re
 
-from quorumbook.cluster.deploy import programs
-from quorumbook.cluster.deploy.programs import NODE, PROGRAMS
-from quorumbook.cluster.machines.generated import generated_files
-from quorumbook.cluster.machines.units import REPORTER, unit_text
+from quorumbook.cluster.operations.deploy import programs
+from quorumbook.cluster.operations.deploy.programs import NODE, PROGRAMS
+from quorumbook.cluster.operations.machines.generated import generated_files
+from quorumbook.cluster.operations.machines.units import REPORTER, unit_text
 from tests.support.paths import ROOT
 
 
 def test_generated_files_are_current() -> None:
-    """If this fails: python -m quorumbook.cluster.deploy."""
+    """If this fails: python -m quorumbook.cluster.operations.deploy."""
     files = generated_files(ROOT)
 
     assert [file.name for file, text in files.items() if file.read_text() != text] == []

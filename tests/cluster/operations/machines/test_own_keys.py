@@ -9,14 +9,19 @@ import msgspec
 import psycopg
 import pytest
 
-from quorumbook.cluster.backups.restoring import read_secrets
-from quorumbook.cluster.local.deployment import open_deployment, read_key
-from quorumbook.cluster.machines.database_roles import address_of
-from quorumbook.cluster.machines.reports import Report, read_report, with_reports
-from quorumbook.cluster.machines.roles import Roles, read_roles, wants_signed_commands, write_roles
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.settings import load_settings
-from tests.cluster.machines.test_folders import EVERYTHING, VARIABLES, create, secrets_in
+from quorumbook.cluster.operations.machines.database_roles import address_of
+from quorumbook.cluster.operations.machines.reports import Report, read_report, with_reports
+from quorumbook.cluster.operations.machines.roles import (
+    Roles,
+    read_roles,
+    wants_signed_commands,
+    write_roles,
+)
+from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.restoring import read_secrets
+from quorumbook.cluster.services.web.settings import load_settings
+from tests.cluster.operations.machines.test_folders import EVERYTHING, VARIABLES, create, secrets_in
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.terminal import Terminal
 

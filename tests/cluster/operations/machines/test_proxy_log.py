@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.commands.doctor_proxy import check_proxy
-from quorumbook.cluster.machines.server_settings import (
+from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
+from quorumbook.cluster.operations.machines.server_settings import (
     logs_credentials,
     proxy_settings,
     with_log_filter,

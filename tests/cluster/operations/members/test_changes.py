@@ -12,13 +12,13 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.deploy.programs import OTHER_FOLDERS
-from quorumbook.cluster.local.deployment import Plan, create_deployment, open_to_stop
-from quorumbook.cluster.local.processes import signal_node, stop_all
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.members.changing import MemberChanges
-from quorumbook.cluster.members.wishes import Place, Wish
-from quorumbook.cluster.settlement.bound_vault import await_settled
+from quorumbook.cluster.operations.deploy.programs import OTHER_FOLDERS
+from quorumbook.cluster.operations.members.changing import MemberChanges
+from quorumbook.cluster.operations.members.wishes import Place, Wish
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment, open_to_stop
+from quorumbook.cluster.runtime.local.processes import signal_node, stop_all
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from quorumbook.node.membership.requests import Change
 from tests.support.node.members import QUICK_CATCH_UP, documented, roomy_base_port
 from tests.support.terminal import Terminal, running_cluster

@@ -7,9 +7,9 @@ import msgspec
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.local.ownership import owners_kept
-from quorumbook.cluster.members.node_files import NewNode
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.members.node_files import NewNode
+from quorumbook.cluster.runtime.local.ownership import owners_kept
 
 FILES = {"node.toml": b"settings", "genesis.bin": b"genesis", "tls/peers.pem": b"key"}
 USER = 65_534

@@ -6,12 +6,12 @@ import pytest
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.local.own_key import chosen_key
-from quorumbook.cluster.local.processes import Watch
-from quorumbook.cluster.members.access import MemberAccess
-from quorumbook.cluster.members.node_files import cluster_keys
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.members.access import MemberAccess
+from quorumbook.cluster.operations.members.node_files import cluster_keys
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.local.own_key import chosen_key
+from quorumbook.cluster.runtime.local.processes import Watch
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.audit.trail import read_lines
 from quorumbook.node.member_frames import MembersChange
 from quorumbook.node.membership.member_list import Address

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.members import access
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.members import access
 from tests.support.exchanges import running_exchange
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.record_types.member_records import parse_members
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.members.report import Report
-from quorumbook.cluster.members.wishes import Place, Wish, plan_of
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.operations.members.report import Report
+from quorumbook.cluster.operations.members.wishes import Place, Wish, plan_of
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.member_frames import member_records
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.membership.requests import Change, requested_list

@@ -1,1 +1,1 @@
-"""Tests of `cluster/monitoring`."""
+"""Tests of `cluster/operations/monitoring`."""

@@ -8,15 +8,15 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.monitoring.dashboards import DASHBOARDS, Dashboard
-from quorumbook.cluster.monitoring.grafana import FOLDER, as_json, file_name
+from quorumbook.cluster.operations.monitoring.dashboards import DASHBOARDS, Dashboard
+from quorumbook.cluster.operations.monitoring.grafana import FOLDER, as_json, file_name
 
 named = pytest.mark.parametrize("dashboard", DASHBOARDS, ids=lambda one: one.name)
 
 
 @named
 def test_dashboard_file_is_up_to_date(dashboard: Dashboard) -> None:
-    """Regenerate the dashboard with `python -m quorumbook.cluster.monitoring.grafana`."""
+    """Regenerate it with `python -m quorumbook.cluster.operations.monitoring.grafana`."""
     assert (FOLDER / file_name(dashboard)).read_text() == as_json(dashboard)
 
 

@@ -11,17 +11,17 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.commands import doctor_firewall
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.monitoring.disk_latency import measure_syncs
-from quorumbook.cluster.monitoring.file_checks import check_versions
-from quorumbook.cluster.monitoring.machine_checks import (
+from quorumbook.cluster.cli.commands import doctor_firewall
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.monitoring.disk_latency import measure_syncs
+from quorumbook.cluster.operations.monitoring.file_checks import check_versions
+from quorumbook.cluster.operations.monitoring.machine_checks import (
     OPEN_FILES_RESERVED,
     check_disk,
     check_open_files,
 )
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.gateway.open_files import RESERVED
 from tests.support.small_disk import small_disk_at

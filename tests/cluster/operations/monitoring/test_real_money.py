@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.commands.doctor_real_money import check_real_money
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.venue.clients import trade
-from tests.cluster.machines.example_file import EXAMPLE, REFUSALS
+from quorumbook.cluster.cli.commands.doctor_real_money import check_real_money
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.venue.clients import trade
+from tests.cluster.operations.machines.example_file import EXAMPLE, REFUSALS
 from tests.support.terminal import Terminal, running_cluster
 
 pytestmark = pytest.mark.integration

@@ -5,8 +5,8 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.local.status import Build, Checkpoint, NodeStatus, Venue
-from quorumbook.cluster.monitoring.signing_checks import Signing, check_signing
+from quorumbook.cluster.operations.monitoring.signing_checks import Signing, check_signing
+from quorumbook.cluster.runtime.local.status import Build, Checkpoint, NodeStatus, Venue
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
 
 KEYS: Final = [bytes([number]) * 32 for number in range(1, 7)]

@@ -9,11 +9,11 @@ from urllib.request import urlopen
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.monitoring.live_figures import compare, report
-from quorumbook.cluster.monitoring.top_screen import summary
-from quorumbook.cluster.web.processes import find_web
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.monitoring.top_screen import summary
+from quorumbook.cluster.runtime.local.live_figures import compare, report
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.services.web.processes import find_web
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

@@ -7,10 +7,10 @@ import pytest
 from textual.widgets import DataTable, Static
 
 from quorumbook.client import Client
-from quorumbook.cluster.local.processes import await_leader
-from quorumbook.cluster.monitoring.live_figures import quantile
-from quorumbook.cluster.monitoring.top_screen import TopScreen
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.operations.monitoring.top_screen import TopScreen
+from quorumbook.cluster.runtime.local.live_figures import quantile
+from quorumbook.cluster.runtime.local.processes import await_leader
+from quorumbook.cluster.runtime.venue.clients import read
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import eventually
 

@@ -4,13 +4,17 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.launch.messages import Agreement, Proposal, Secrets
-from quorumbook.cluster.launch.settings import Local, needs_of, write_folders
-from quorumbook.cluster.machines.database_roles import LOGINS, new_passwords
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, exchange_text, parse_exchange
-from quorumbook.cluster.public_file.file_checks import errors_of, warnings_of
-from tests.cluster.machines.example_file import EXAMPLE, REFUSALS
+from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets
+from quorumbook.cluster.operations.launch.settings import Local, needs_of, write_folders
+from quorumbook.cluster.operations.machines.database_roles import LOGINS, new_passwords
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    ExchangeFile,
+    exchange_text,
+    parse_exchange,
+)
+from quorumbook.cluster.operations.public_file.file_checks import errors_of, warnings_of
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.machines.example_file import EXAMPLE, REFUSALS
 
 WEB, FIRST, SECOND = "192.0.2.4", "192.0.2.7", "192.0.2.9"
 PAIR = f'["{FIRST}", "{SECOND}"]'

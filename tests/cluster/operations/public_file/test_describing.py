@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.public_file.describing import from_folders
-from quorumbook.cluster.public_file.exchange_file import exchange_text, parse_exchange
-from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN
+from quorumbook.cluster.operations.public_file.describing import from_folders
+from quorumbook.cluster.operations.public_file.exchange_file import exchange_text, parse_exchange
+from tests.cluster.operations.machines.example_file import EXAMPLE, GUARDIAN
 from tests.support.terminal import Terminal
 
 

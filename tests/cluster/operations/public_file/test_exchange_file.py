@@ -4,17 +4,17 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.machines.placement import Vault
-from quorumbook.cluster.machines.program_settings import settler_settings
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file import exchange_file
-from quorumbook.cluster.public_file.exchange_file import (
+from quorumbook.cluster.operations.machines.placement import Vault
+from quorumbook.cluster.operations.machines.program_settings import settler_settings
+from quorumbook.cluster.operations.public_file import exchange_file
+from quorumbook.cluster.operations.public_file.exchange_file import (
     exchange_text,
     parse_exchange,
     read_exchange,
 )
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.contracts import deploy
-from tests.cluster.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
+from tests.cluster.operations.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC
 
 
 def test_defaults_are_safe() -> None:

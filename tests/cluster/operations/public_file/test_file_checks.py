@@ -9,12 +9,16 @@ import msgspec
 import pytest
 from click.testing import CliRunner, Result
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.alert_settings import alertmanager_settings
-from quorumbook.cluster.public_file.exchange_file import exchange_text, merged_text, parse_exchange
-from quorumbook.cluster.rehearsal.local_file import without_placeholders
-from tests.cluster.machines.example_file import EXAMPLE, REFUSALS, RELEASE
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.rehearsal.local_file import without_placeholders
+from quorumbook.cluster.operations.public_file.alert_settings import alertmanager_settings
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    exchange_text,
+    merged_text,
+    parse_exchange,
+)
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.machines.example_file import EXAMPLE, REFUSALS, RELEASE
 from tests.support.paths import ROOT
 
 SETTINGS = """

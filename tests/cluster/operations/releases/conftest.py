@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.releases.installing import pack
-from tests.cluster.releases.server import Server
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from tests.cluster.operations.releases.server import Server
 from tests.support.releases import commit_release
 
 _NO_PYTHON = "server:\n\tmkdir -p .venv/bin; ln -s /bin/true .venv/bin/python; touch a__mypyc.so\n"

@@ -4,13 +4,13 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.releases.services import Services
+from quorumbook.cluster.operations.releases.signing import SignedRelease, sign_release
+from quorumbook.cluster.operations.releases.upgrading import MachineUpgrade
 from quorumbook.cluster.releases.installing import Releases, hash_of
-from quorumbook.cluster.releases.services import Services
-from quorumbook.cluster.releases.signing import SignedRelease, sign_release
-from quorumbook.cluster.releases.upgrading import MachineUpgrade
-from tests.cluster.machines.example_file import EXAMPLE, KEYS, RELEASE
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from tests.cluster.operations.machines.example_file import EXAMPLE, KEYS, RELEASE
 
 SIGNER = "quorumbook-signer"
 

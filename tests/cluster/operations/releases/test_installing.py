@@ -19,7 +19,7 @@ from quorumbook.cluster.releases.installing import (
     receipt_in,
 )
 from quorumbook.cluster.releases.readable import WITH_MIGRATIONS
-from tests.cluster.releases.server import Server
+from tests.cluster.operations.releases.server import Server
 from tests.support.paths import ROOT
 from tests.support.releases import commit_release
 

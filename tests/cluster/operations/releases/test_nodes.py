@@ -10,16 +10,16 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import start_node, stop_nodes
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import parse_exchange
-from quorumbook.cluster.releases.services import settler_address
-from quorumbook.cluster.releases.turns import OPEN_SECONDS, TURN_SECONDS, Turns
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
+from quorumbook.cluster.operations.releases.services import settler_address
+from quorumbook.cluster.operations.releases.turns import OPEN_SECONDS, TURN_SECONDS, Turns
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import start_node, stop_nodes
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import Member
-from tests.cluster.machines.example_file import EXAMPLE, PUBLIC
-from tests.cluster.releases.server import Server
+from tests.cluster.operations.machines.example_file import EXAMPLE, PUBLIC
+from tests.cluster.operations.releases.server import Server
 from tests.support.terminal import Terminal, running_cluster
 
 NODE = "quorumbook-node@1"

@@ -2,10 +2,10 @@
 
 import pytest
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.releases.quorum import Quorum, agreed_quorum, store_quorum
-from tests.cluster.machines.example_file import PUBLIC
-from tests.cluster.releases.server import Server
+from quorumbook.cluster.operations.releases.quorum import Quorum, agreed_quorum, store_quorum
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.machines.example_file import PUBLIC
+from tests.cluster.operations.releases.server import Server
 
 
 @pytest.mark.parametrize(

@@ -9,13 +9,13 @@ import pytest
 from msgspec import structs
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.releases.signing import SignedRelease, read_release, sign_release
+from quorumbook.cluster.operations.releases.upgrading import MachineUpgrade
 from quorumbook.cluster.releases.installing import InstallError, Releases, hash_of
-from quorumbook.cluster.releases.signing import SignedRelease, read_release, sign_release
-from quorumbook.cluster.releases.upgrading import MachineUpgrade
-from tests.cluster.machines.example_file import KEYS, PUBLIC
-from tests.cluster.releases.server import SIGNER, Server
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.machines.example_file import KEYS, PUBLIC
+from tests.cluster.operations.releases.server import SIGNER, Server
 from tests.released.rolling import UnavailableError, runnable_sources
 
 pytestmark = pytest.mark.integration

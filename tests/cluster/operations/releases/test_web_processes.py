@@ -4,8 +4,8 @@ from contextlib import suppress
 
 import pytest
 
-from quorumbook.cluster.output.failure import DeploymentError
-from tests.cluster.releases.server import SIGNER, Server
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from tests.cluster.operations.releases.server import SIGNER, Server
 
 pytestmark = pytest.mark.integration
 
@@ -23,7 +23,9 @@ class TwoProcesses:
         server.running |= dict.fromkeys(WEB, "1")
         server.on_call = self._check
         monkeypatch.setattr(server, "health", self._health)
-        monkeypatch.setattr("quorumbook.cluster.releases.turns.why_unready", lambda _: "")
+        monkeypatch.setattr(
+            "quorumbook.cluster.operations.releases.turns.why_unready", lambda _: ""
+        )
 
     def _health(self, unit: str) -> str:
         return "starts" if self._server.time < self._stopped_at.get(unit, 0) + START_SECONDS else ""

@@ -1,1 +1,1 @@
-"""Tests of `cluster/local`."""
+"""Tests of `cluster/runtime/local`."""

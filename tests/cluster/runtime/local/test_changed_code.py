@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.commands import upgrade
-from quorumbook.cluster.local.changed_code import code_changed_at, require_built
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.commands import upgrade
+from quorumbook.cluster.runtime.local.changed_code import code_changed_at, require_built
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.support.terminal import Terminal
 
 
@@ -23,14 +23,18 @@ def write(file: Path, moment: int) -> None:
 def test_code_and_page_count_as_changes_but_not_bytecode_or_data(tmp_path: Path) -> None:
     for name in ("cluster/__pycache__/app.pyc", ".quorumbook/programs.json", "markets.csv"):
         write(tmp_path / name, 9)
-    names = ("cluster/web/app.py", "cluster/web/page/dist/index.html", "contracts/providers/lag.py")
+    names = (
+        "cluster/services/web/app.py",
+        "cluster/web/page/dist/index.html",
+        "contracts/providers/lag.py",
+    )
     for moment, name in enumerate(names):
         write(tmp_path / name, moment)
         assert code_changed_at(tmp_path) == moment
 
 
 def test_packages_of_npm_do_not_count_as_changes(tmp_path: Path) -> None:
-    write(tmp_path / "cluster/web/app.py", 1)
+    write(tmp_path / "cluster/services/web/app.py", 1)
     write(tmp_path / "cluster/web/page/node_modules/flatted/python/flatted.py", 9)
     assert code_changed_at(tmp_path) == 1
 

@@ -11,8 +11,8 @@ from nacl.signing import SigningKey
 from quorumbook.chaos.disks.ext4_disk import Ext4Disk, missing_for_ext4_disk
 from quorumbook.chaos.disks.workplace import workplace
 from quorumbook.client.local_cluster import find_cluster
-from quorumbook.cluster.app import app
-from quorumbook.cluster.local.deployment import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.local.deployment import (
     Plan,
     create_deployment,
     holds_cluster,
@@ -21,7 +21,7 @@ from quorumbook.cluster.local.deployment import (
     remove_deployment,
     write_key,
 )
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 
 needs_ext4 = pytest.mark.skipif(

@@ -14,14 +14,14 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local import root_files
-from quorumbook.cluster.local.deployment import Plan, create_deployment, open_deployment
-from quorumbook.cluster.local.ownership import owners_kept
-from quorumbook.cluster.local.processes import spawn_node, stop_all
-from quorumbook.cluster.local.secret_files import replace
-from quorumbook.cluster.local.side_processes import SideProcess, start
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local import root_files
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment, open_deployment
+from quorumbook.cluster.runtime.local.ownership import owners_kept
+from quorumbook.cluster.runtime.local.processes import spawn_node, stop_all
+from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.side_processes import SideProcess, start
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.folder_owner import other_owner
 from tests.support.installations import install

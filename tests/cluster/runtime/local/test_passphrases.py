@@ -13,11 +13,11 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.errors import KeyFileError
 from quorumbook.client.keys import load_key
-from quorumbook.cluster.app import app
-from quorumbook.cluster.local.deployment import read_key, read_public_key, write_key
-from quorumbook.cluster.local.passphrases import ask_passphrase, lock, unlock
-from quorumbook.cluster.local.programs import Program
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.local.deployment import read_key, read_public_key, write_key
+from quorumbook.cluster.runtime.local.passphrases import ask_passphrase, lock, unlock
+from quorumbook.cluster.runtime.local.programs import Program
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.locked_files import VARIABLE
 
 WORDS = "four words of caf\u00e9"

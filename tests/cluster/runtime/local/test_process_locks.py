@@ -13,13 +13,13 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local.process_table import (
+from quorumbook.cluster.runtime.local.process_table import (
     describe,
     listener,
     lock_holder,
     signal_lock_holder,
 )
-from quorumbook.cluster.local.side_processes import found, stop_side_processes
+from quorumbook.cluster.runtime.local.side_processes import found, stop_side_processes
 from quorumbook.config import Endpoint
 from tests.support.waiting import wait_until
 
@@ -126,7 +126,7 @@ def test_unrelated_process_with_the_pid_in_a_settler_lock_file_gets_no_signal(
 _ASKED_WITHIN = """
 import signal, sys
 from pathlib import Path
-from quorumbook.cluster.local.process_table import UnseenProcessError, signal_lock_holder
+from quorumbook.cluster.runtime.local.process_table import UnseenProcessError, signal_lock_holder
 try:
     signal_lock_holder(Path(sys.argv[1]), signal.SIGKILL)
 except UnseenProcessError as error:

@@ -13,12 +13,12 @@ from types import SimpleNamespace
 import pytest
 from click.testing import CliRunner, Result
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.commands import upgrade_rules, votes
-from quorumbook.cluster.local.programs import running_program
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.output.failure import VOTE_COUNTED
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.cli.commands import upgrade_rules, votes
+from quorumbook.cluster.runtime.local.programs import running_program
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import VOTE_COUNTED
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until

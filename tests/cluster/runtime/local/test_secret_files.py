@@ -8,7 +8,7 @@ import pytest
 
 from quorumbook.chaos.disks.ext4_disk import Ext4Disk, missing_for_ext4_disk
 from quorumbook.chaos.disks.workplace import workplace
-from quorumbook.cluster.local import secret_files
+from quorumbook.cluster.runtime.local import secret_files
 
 
 def test_only_one_concurrent_creator_of_a_secret_file_succeeds(tmp_path: Path) -> None:

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local import fork_server
-from quorumbook.cluster.local.programs import Program, running_program
-from quorumbook.cluster.local.side_processes import (
+from quorumbook.cluster.runtime.local import fork_server
+from quorumbook.cluster.runtime.local.programs import Program, running_program
+from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     call_where_imported,
     lock_file,

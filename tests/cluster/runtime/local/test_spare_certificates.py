@@ -5,10 +5,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.local.certificates import Certificates, make_peer
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.spare_certificates import renew
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.certificates import Certificates, make_peer
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.spare_certificates import renew
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.tls.credentials import Credentials
 
 

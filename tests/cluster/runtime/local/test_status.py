@@ -10,18 +10,23 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local import processes
-from quorumbook.cluster.local.deployment import Deployment, Plan, create_deployment, open_deployment
-from quorumbook.cluster.local.processes import spawn_node, start_node, stop_all
-from quorumbook.cluster.local.status import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local import processes
+from quorumbook.cluster.runtime.local.deployment import (
+    Deployment,
+    Plan,
+    create_deployment,
+    open_deployment,
+)
+from quorumbook.cluster.runtime.local.processes import spawn_node, start_node, stop_all
+from quorumbook.cluster.runtime.local.status import (
     fetch_status,
     find_other_processes,
     poll_status,
     why_unserved,
 )
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.telemetry.http_page import OperatorPage
 from quorumbook.node.telemetry.readings import (
     Build,
@@ -32,7 +37,7 @@ from quorumbook.node.telemetry.readings import (
     Readings,
     VenueReading,
 )
-from tests.cluster.local.test_process_locks import holder_of
+from tests.cluster.runtime.local.test_process_locks import holder_of
 
 pytestmark = pytest.mark.integration
 

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.upgrading import Upgrade
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import signal_node, stop_nodes
-from quorumbook.cluster.local.programs import Program, running_program
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.upgrading import Upgrade
+from quorumbook.cluster.runtime.local.processes import signal_node, stop_nodes
+from quorumbook.cluster.runtime.local.programs import Program, running_program
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.installations import install
 from tests.support.paths import ROOT

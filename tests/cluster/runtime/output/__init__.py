@@ -1,1 +1,1 @@
-"""Tests of `cluster/output`."""
+"""Tests of `cluster/runtime/output`."""

@@ -10,8 +10,8 @@ from unicodedata import category
 
 import pytest
 
-from quorumbook.cluster.output.tables import laid_out
-from quorumbook.cluster.output.visible_text import visible, visible_json
+from quorumbook.cluster.runtime.output.tables import laid_out
+from quorumbook.cluster.runtime.output.visible_text import visible, visible_json
 
 HOSTILE = {
     "[/] broken": "[/] broken",
@@ -29,8 +29,8 @@ COLUMNS = ("market", "name", "state", "volume, shares", "event")
 PROGRAM = """
 import sys
 import click
-from quorumbook.cluster.commands.reporting.output_options import wide_option
-from quorumbook.cluster.output.console import print_lines, print_table
+from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
+from quorumbook.cluster.runtime.output.console import print_lines, print_table
 
 @click.command()
 @wide_option

@@ -14,7 +14,7 @@ from tests.support.node.data_directories import build_log, write_node
 pytestmark = pytest.mark.integration
 
 PROGRAM = """
-from quorumbook.cluster.output.progress import Progress
+from quorumbook.cluster.runtime.output.progress import Progress
 with Progress() as progress:
     progress("reading \\x1b[2J")
 print("result")

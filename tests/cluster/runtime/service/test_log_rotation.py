@@ -11,7 +11,7 @@ pytestmark = pytest.mark.integration
 LINES = 2_000
 PROGRAM = f"""
 import asyncio
-from quorumbook.cluster.service.log_rotation import reopen_on_signal
+from quorumbook.cluster.runtime.service.log_rotation import reopen_on_signal
 
 async def main():
     reopen_on_signal(rotate_at_bytes=20_000, look_every_seconds=0.001)

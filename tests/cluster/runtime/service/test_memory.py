@@ -8,13 +8,13 @@ import sys
 
 import pytest
 
-from quorumbook.cluster.service import memory
+from quorumbook.cluster.runtime.service import memory
 
 pytestmark = pytest.mark.integration
 
 PROGRAM = """
 import asyncio, gc, pathlib
-from quorumbook.cluster.service import memory, running
+from quorumbook.cluster.runtime.service import memory, running
 
 def megabytes():
     status = pathlib.Path("/proc/self/status").read_text()

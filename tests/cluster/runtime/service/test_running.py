@@ -10,9 +10,9 @@ import pytest
 import structlog
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.service import running
-from quorumbook.cluster.service.logs import log_to_output
-from quorumbook.cluster.service.probe import NO_ANSWER, ask_health
+from quorumbook.cluster.runtime.service import running
+from quorumbook.cluster.runtime.service.logs import log_to_output
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, ask_health
 from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import WAIT_VARIABLE
 

@@ -10,7 +10,7 @@ import pytest
 pytestmark = pytest.mark.integration
 PROGRAM = """
 import logging, os, sys, structlog
-from quorumbook.cluster.service.logs import log_to_output
+from quorumbook.cluster.runtime.service.logs import log_to_output
 log_to_output(as_json=True)
 working = os.dup(1)
 if sys.argv[1] == "full":

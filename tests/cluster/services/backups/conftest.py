@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.store import Store, open_store
+from quorumbook.cluster.services.backups.store import Store, open_store
 from tests.support.backups import GrowingNode
 
 

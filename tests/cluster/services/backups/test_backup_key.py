@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.backup_key import key_in, parse_key, read_key
-from quorumbook.cluster.deploy.backups import choose_store
-from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.operations.deploy.backups import choose_store
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.services.backups.backup_key import key_in, parse_key, read_key
 from quorumbook.node.audit.archive import verify_backup
 from tests.support.backups import GrowingNode, backup_command, flip_bit
 

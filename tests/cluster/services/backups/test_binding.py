@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups import mounts
-from quorumbook.cluster.backups.binding import StoreBinding
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.store import Store, open_store, ranges_of
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import mounts
+from quorumbook.cluster.services.backups.binding import StoreBinding
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.store import Store, open_store, ranges_of
 from quorumbook.node.storage.data_directory import DataDirectory
 from quorumbook.node.storage.identity_checksum import seal_identity
 from tests.support.backups import ENTRIES, GrowingNode, round_of, stored_entries

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.database_restore import restore_tables
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.backups.store import Store
-from quorumbook.cluster.web.login.tables import KEYS
-from tests.cluster.backups.test_web_tables import add_key, valid
+from quorumbook.cluster.services.backups.database_restore import restore_tables
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.backups.store import Store
+from quorumbook.cluster.services.web.login.tables import KEYS
+from tests.cluster.services.backups.test_web_tables import add_key, valid
 from tests.support.backups import GrowingNode, backup_command, round_of
 
 YEAR = 365 * 86_400

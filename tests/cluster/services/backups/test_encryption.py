@@ -6,11 +6,11 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.backups.backup_key import VARIABLE, BackupKey, write_key
-from quorumbook.cluster.backups.encryption import EncryptedFiles, encrypted_size
-from quorumbook.cluster.backups.files import FolderFiles, ForgedFileError
-from quorumbook.cluster.backups.s3 import S3Files
-from quorumbook.cluster.backups.store import open_store
+from quorumbook.cluster.services.backups.backup_key import VARIABLE, BackupKey, write_key
+from quorumbook.cluster.services.backups.encryption import EncryptedFiles, encrypted_size
+from quorumbook.cluster.services.backups.files import FolderFiles, ForgedFileError
+from quorumbook.cluster.services.backups.s3 import S3Files
+from quorumbook.cluster.services.backups.store import open_store
 from quorumbook.node.audit.past_state import snapshot_digests
 from tests.support.backups import (
     ENTRIES,

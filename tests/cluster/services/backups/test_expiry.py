@@ -3,9 +3,9 @@
 import os
 from pathlib import Path
 
-from quorumbook.cluster.backups.expiry import expire
-from quorumbook.cluster.backups.store import Backup, Store, ranges_of
-from quorumbook.cluster.parsing.written_times import written_time
+from quorumbook.cluster.runtime.parsing.written_times import written_time
+from quorumbook.cluster.services.backups.expiry import expire
+from quorumbook.cluster.services.backups.store import Backup, Store, ranges_of
 from quorumbook.node.audit.archive import BackupFile, BackupManifest
 from quorumbook.node.storage.backup import _encode
 from tests.support.backups import ENTRIES

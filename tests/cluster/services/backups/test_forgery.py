@@ -9,14 +9,14 @@ from typing import Final
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.backups.backup_key import VARIABLE, BackupKey, key_in, write_key
-from quorumbook.cluster.backups.expiry import expire_tables_copies
-from quorumbook.cluster.backups.files import ForgedFileError, StoreError
-from quorumbook.cluster.backups.store import Store, open_store
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.backup_progress import read_progress
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.backup_progress import read_progress
+from quorumbook.cluster.services.backups.backup_key import VARIABLE, BackupKey, key_in, write_key
+from quorumbook.cluster.services.backups.expiry import expire_tables_copies
+from quorumbook.cluster.services.backups.files import ForgedFileError, StoreError
+from quorumbook.cluster.services.backups.store import Store, open_store
 from quorumbook.node.audit.past_state import snapshot_digests
 from tests.support.backups import (
     ENTRIES,

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.store import Store
+from quorumbook.cluster.services.backups.store import Store
 from quorumbook.node.audit.past_state import JournalEntry, PastState
 from quorumbook.node.audit.replay import GROUP_KIND
 from quorumbook.node.domain import terms

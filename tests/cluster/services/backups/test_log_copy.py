@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.store import Store, ranges_of
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.store import Store, ranges_of
 from quorumbook.node.audit import log_tail
 from quorumbook.node.consensus.errors import JournalDamageError
 from quorumbook.node.consensus.journal.journal import Journal

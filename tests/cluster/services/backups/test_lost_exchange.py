@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.store import open_store
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.backups.store import open_store
 from quorumbook.node.audit.verify import verify
 from tests.support.backups import backup_command, backup_program
 from tests.support.history.postgresql_server import PostgresqlServer

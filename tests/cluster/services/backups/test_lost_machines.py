@@ -18,23 +18,23 @@ from typing import Any
 import pytest
 
 from quorumbook import Client, ClientError, SyncClient, usdc
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.settlement.bound_vault import (
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.settlement.bound_vault import (
     await_settled,
     bound_vault,
     owner_address,
     settler_file,
 )
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.settlement.published.test_running_cluster import run as settlement
+from tests.cluster.services.settlement.published.test_running_cluster import run as settlement
 from tests.support.backups import backup_command
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -7,8 +7,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from quorumbook.cluster.backups import node_watch
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import node_watch
 from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import JournalEntry
 from tests.support.backups import GrowingNode

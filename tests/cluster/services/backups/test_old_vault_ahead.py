@@ -5,12 +5,16 @@ import json
 import pytest
 
 from quorumbook import usdc
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.chain.wallet import deposit, pass_time
-from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault, owner_address
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.wallet import deposit, pass_time
+from quorumbook.cluster.services.settlement.bound_vault import (
+    await_settled,
+    bound_vault,
+    owner_address,
+)
 from quorumbook.contracts.deploy import local_account
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.backups.test_lost_machines import (
+from tests.cluster.services.backups.test_lost_machines import (
     WAIT_SECONDS,
     Site,
     cash_in,

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.files import FolderFiles, StoreError
+from quorumbook.cluster.services.backups.files import FolderFiles, StoreError
 from quorumbook.node.audit.archive import BackupDamagedError
 from quorumbook.node.storage.backup import BackupFile, BackupManifest, _encode, decode_manifest
 

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups.store import Store
-from quorumbook.cluster.service.backup_progress import BackupProgress, read_progress
+from quorumbook.cluster.runtime.service.backup_progress import BackupProgress, read_progress
+from quorumbook.cluster.services.backups.store import Store
 from tests.support.backups import GrowingNode, round_of
 
 

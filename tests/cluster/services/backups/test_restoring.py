@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.restoring import read_secrets, require_same_server_key
-from quorumbook.cluster.backups.store import open_store
-from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.restoring import read_secrets, require_same_server_key
+from quorumbook.cluster.services.backups.store import open_store
 from quorumbook.node.audit.directory import read_journal
 from quorumbook.node.audit.log_tail import LogTail
 from quorumbook.node.audit.past_state import snapshot_digests, stamp_of

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.backups import s3 as module
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.s3 import S3Files
-from quorumbook.cluster.backups.store import Store, open_store
+from quorumbook.cluster.services.backups import s3 as module
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.s3 import S3Files
+from quorumbook.cluster.services.backups.store import Store, open_store
 from tests.support.backups import ENTRIES, GrowingNode, backup_command, digests_at, stored_entries
 from tests.support.s3_server import S3Server, running_s3
 from tests.support.waiting import wait_until

@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from quorumbook.cluster.backups import s3
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.backups.encryption import EncryptedFiles, encrypted_size
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.backups.s3_settings import S3Settings
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.services.backups import s3
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.encryption import EncryptedFiles, encrypted_size
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.backups.s3_settings import S3Settings
 from tests.support.backups import ENTRIES, GrowingNode, backup_command, round_of, stored_entries
 from tests.support.bucket import (
     ADDRESS,

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.backups import contents
-from quorumbook.cluster.backups.schedule import work_folder
-from quorumbook.cluster.backups.store import Store
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import contents
+from quorumbook.cluster.services.backups.schedule import work_folder
+from quorumbook.cluster.services.backups.store import Store
 from tests.support.backups import ENTRIES, GrowingNode, round_of, stored_entries
 from tests.support.waiting import wait_until
 

@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.backups.backup_key import BackupKey
-from quorumbook.cluster.backups.files import FolderFiles, StoredFile, StoreError
-from quorumbook.cluster.backups.segment_check import SegmentCheck
-from quorumbook.cluster.backups.store import Segment, Store, gaps_in, ranges_of
+from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.files import FolderFiles, StoredFile, StoreError
+from quorumbook.cluster.services.backups.segment_check import SegmentCheck
+from quorumbook.cluster.services.backups.store import Segment, Store, gaps_in, ranges_of
 from tests.support.backups import ENTRIES, flip_bit
 
 

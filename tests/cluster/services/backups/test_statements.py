@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.backups.statements import StatementCopy, statement_files
-from quorumbook.cluster.backups.store import open_store
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.backup_progress import read_progress
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.backup_progress import read_progress
+from quorumbook.cluster.services.backups.statements import StatementCopy, statement_files
+from quorumbook.cluster.services.backups.store import open_store
 from quorumbook.node.audit.past_state import JournalEntry, PastState
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import ReplicaKey, encode_replica_keys
@@ -214,7 +214,7 @@ def test_single_backup_waits_for_the_entries_that_its_statements_name(
 def test_single_backup_fails_without_the_entries_that_its_statements_name(
     folder: Path, node: GrowingNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.backups.schedule._STATED_SECONDS", 0)
+    monkeypatch.setattr("quorumbook.cluster.services.backups.schedule._STATED_SECONDS", 0)
     state(node, 40, 40, 40)
     with pytest.raises(DeploymentError, match=r"ends at entry 30, .* name entry 40"):
         back_up(node)

@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.backups import contents
-from quorumbook.cluster.backups.database_restore import RestoredTables, restore_tables
-from quorumbook.cluster.backups.restore_point import RestorePoint
-from quorumbook.cluster.backups.store import Store
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.login.tables import KEYS, LOGINS, ApiKey, Login
+from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups import contents
+from quorumbook.cluster.services.backups.database_restore import RestoredTables, restore_tables
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.backups.store import Store
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.web.login.tables import KEYS, LOGINS, ApiKey, Login
 from tests.support.backups import GrowingNode, flip_bit
 from tests.support.history.postgresql_server import PostgresqlServer
 

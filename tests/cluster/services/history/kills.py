@@ -1,7 +1,7 @@
 """Kill recorder, nodes and database repeatedly, then compare the history with a replay.
 
-Run `python -m tests.cluster.history.kills [--commands N] [--kills N] [--postgresql]`. It exits with
-1 if any row is missing, duplicated or different.
+Run `python -m tests.cluster.services.history.kills [--commands N] [--kills N] [--postgresql]`.
+It exits with 1 if any row is missing, duplicated or different.
 """
 
 from __future__ import annotations
@@ -22,14 +22,14 @@ import click
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, DatabaseError, open_database
-from quorumbook.cluster.deploy.history import history_process, start_history
-from quorumbook.cluster.history.rebuild import rebuild
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.load.flow_generator import generate_flow
-from quorumbook.cluster.load.replaying import LoadOptions, replay_flow
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import start_node
-from quorumbook.cluster.local.status import poll_status
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.demo.load.flow_generator import generate_flow
+from quorumbook.cluster.demo.load.replaying import LoadOptions, replay_flow
+from quorumbook.cluster.operations.deploy.history import history_process, start_history
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import start_node
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.services.history.rebuild import rebuild
 from tests.support.history.postgresql_server import PostgresqlServer
 
 TABLES = ("accounts", "markets", "trades", "candles", "orders", "entries", "positions", "balances")

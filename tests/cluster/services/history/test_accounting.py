@@ -6,8 +6,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.history.accounting import Accounting, Balance, Position
-from quorumbook.cluster.history.event_rows import EventRows
+from quorumbook.cluster.services.history.accounting import Accounting, Balance, Position
+from quorumbook.cluster.services.history.event_rows import EventRows
 from quorumbook.node.domain.terms import NET
 from quorumbook.node.engine.venue import Venue
 from tests.support.engine.vault_comparison import BoundPair

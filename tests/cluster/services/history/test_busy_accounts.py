@@ -20,10 +20,10 @@ from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.own_trading import ClosedPosition, ClosedQuery, Place
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.history import day_candles
-from quorumbook.cluster.markets.maker.report import read_report
-from quorumbook.cluster.web.polymarket import history_routes
-from quorumbook.cluster.web.polymarket.identifiers import Token
+from quorumbook.cluster.services.history import day_candles
+from quorumbook.cluster.services.markets.maker.report import read_report
+from quorumbook.cluster.services.web.adapters.polymarket import history_routes
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token
 from quorumbook.node.domain.terms import AccountMode, Intent
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import address_of

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
+from quorumbook.cluster.cli.app import app
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 

@@ -24,7 +24,7 @@ from quorumbook.client.history.database import (
 )
 from quorumbook.client.history.schema import MIGRATIONS, SCHEMA, TABLES
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_database import create_notes, rows_of
+from tests.cluster.services.history.test_database import create_notes, rows_of
 from tests.support.commands import basic as c
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.history.exporter import Exporter
-from quorumbook.cluster.history.metrics import PREFIX, PublisherMetrics, RecorderMetrics
-from quorumbook.cluster.history.progress import Progress, PublisherProgress
+from quorumbook.cluster.services.history.exporter import Exporter
+from quorumbook.cluster.services.history.metrics import PREFIX, PublisherMetrics, RecorderMetrics
+from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 from tests.support.paths import ROOT

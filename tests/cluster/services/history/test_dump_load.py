@@ -18,29 +18,34 @@ from blake3 import blake3
 
 from quorumbook.client.history import History, HistoryBehindError
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.backup_key import BackupKey, parse_key
-from quorumbook.cluster.backups.encryption import EncryptedFiles
-from quorumbook.cluster.backups.files import FolderFiles
-from quorumbook.cluster.history.binding import create_tables, prepare_recording
-from quorumbook.cluster.history.completeness import await_recorded
-from quorumbook.cluster.history.expiry import read_expiry, set_expiry
-from quorumbook.cluster.history.other_servers import move_before
-from quorumbook.cluster.history.partitions import Month
-from quorumbook.cluster.launch.databases import existing
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.upkeep import dumps
-from quorumbook.cluster.launch.upkeep.dump_archive import APPLICATION
-from quorumbook.cluster.launch.upkeep.history_load import Load, give_up, load_history, plan_load
-from quorumbook.cluster.launch.upkeep.postgresql_programs import Programs
-from quorumbook.cluster.machines.database_roles import new_passwords, roles_script
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import FILE, read_exchange
-from quorumbook.cluster.rewards.day import recorded_until
-from quorumbook.cluster.rewards.running import run_payer
-from quorumbook.cluster.rewards.status import PayerStatus
+from quorumbook.cluster.operations.launch.databases import existing
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.upkeep import dumps
+from quorumbook.cluster.operations.launch.upkeep.dump_archive import APPLICATION
+from quorumbook.cluster.operations.launch.upkeep.history_load import (
+    Load,
+    give_up,
+    load_history,
+    plan_load,
+)
+from quorumbook.cluster.operations.launch.upkeep.postgresql_programs import Programs
+from quorumbook.cluster.operations.machines.database_roles import new_passwords, roles_script
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.backups.backup_key import BackupKey, parse_key
+from quorumbook.cluster.services.backups.encryption import EncryptedFiles
+from quorumbook.cluster.services.backups.files import FolderFiles
+from quorumbook.cluster.services.history.binding import create_tables, prepare_recording
+from quorumbook.cluster.services.history.completeness import await_recorded
+from quorumbook.cluster.services.history.expiry import read_expiry, set_expiry
+from quorumbook.cluster.services.history.other_servers import move_before
+from quorumbook.cluster.services.history.partitions import Month
+from quorumbook.cluster.services.rewards.day import recorded_until
+from quorumbook.cluster.services.rewards.running import run_payer
+from quorumbook.cluster.services.rewards.status import PayerStatus
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_roles import migrate_web
+from tests.cluster.services.history.test_roles import migrate_web
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer, find_programs
 from tests.support.reference.public_file import guide_text

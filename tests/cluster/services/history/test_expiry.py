@@ -11,12 +11,12 @@ from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.app import app
-from quorumbook.cluster.history import expiry, writer
-from quorumbook.cluster.history.expiry import read_expiry, set_expiry
-from quorumbook.cluster.history.other_servers import MONTHS_LOCK
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.history.rewind import rewind
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.services.history import expiry, writer
+from quorumbook.cluster.services.history.expiry import read_expiry, set_expiry
+from quorumbook.cluster.services.history.other_servers import MONTHS_LOCK
+from quorumbook.cluster.services.history.retention import remove_before
+from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, ME, Exchange

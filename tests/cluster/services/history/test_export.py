@@ -10,8 +10,9 @@ from click.testing import CliRunner
 
 from quorumbook.client.history import History, all_items
 from quorumbook.client.history.records import FillRecord
-from quorumbook.cluster.app import app
-from quorumbook.cluster.history.export import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.output import csv_text
+from quorumbook.cluster.services.history.export import (
     CsvOutput,
     Output,
     ParquetOutput,
@@ -19,7 +20,6 @@ from quorumbook.cluster.history.export import (
     State,
     export,
 )
-from quorumbook.cluster.output import csv_text
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 

@@ -16,8 +16,8 @@ import pytest
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.driver import UnprovenServerError
 from quorumbook.client.history.server_identity import demanding_proof
-from quorumbook.cluster.history.publisher import BrokerSetupError
-from quorumbook.cluster.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
+from quorumbook.cluster.services.history.publisher import BrokerSetupError
 from quorumbook.node.telemetry.trace_senders import open_sender
 
 pytestmark = pytest.mark.integration
@@ -95,7 +95,7 @@ def test_proof_is_demanded_wherever_a_password_leaves_the_machine(
 
 def test_nats_server_without_tls_gets_no_password() -> None:
     pytest.importorskip("nats")
-    from quorumbook.cluster.history.nats_connection import NatsConnection, NatsOptions  # noqa: PLC0415 - it needs the client
+    from quorumbook.cluster.services.history.nats_connection import NatsConnection, NatsOptions  # noqa: PLC0415 - it needs the client
 
     def ask(stream: socket.socket) -> bytes:
         stream.sendall(b'INFO {"auth_required": true}\r\n')

@@ -8,9 +8,9 @@ import pytest
 
 from quorumbook import Client, Intent, NewOrder
 from quorumbook.client.history import History, HistoryBehindError, all_items
-from quorumbook.cluster.deploy.programs import RECORDER
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.operations.deploy.programs import RECORDER
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.venue import clients
 from quorumbook.config.outgoing.blocking import fetch_internal
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until

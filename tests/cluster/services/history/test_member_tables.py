@@ -8,20 +8,20 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue.member_tables import state_of
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER
-from quorumbook.cluster.catalogue.play_tables import add_user, note_granted
-from quorumbook.cluster.catalogue.refunds import note_refund, refunds_of, refunds_since
-from quorumbook.cluster.moderation.top_up import read_holdings
-from quorumbook.cluster.web.admission.breaks import Breaks
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.members import links
-from quorumbook.cluster.web.members.changes import Target, change_member
-from quorumbook.cluster.web.members.listing import list_members
-from quorumbook.cluster.web.members.partners import Partner, find_partners
+from quorumbook.cluster.runtime.catalogue.member_tables import state_of
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER
+from quorumbook.cluster.runtime.catalogue.play_tables import add_user, note_granted
+from quorumbook.cluster.runtime.catalogue.refunds import note_refund, refunds_of, refunds_since
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.play.moderation.top_up import read_holdings
+from quorumbook.cluster.services.web.admission.breaks import Breaks
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.members import links
+from quorumbook.cluster.services.web.members.changes import Target, change_member
+from quorumbook.cluster.services.web.members.listing import list_members
+from quorumbook.cluster.services.web.members.partners import Partner, find_partners
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_seasons import Seasons, board
+from tests.cluster.services.history.test_seasons import Seasons, board
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import address_of
 from tests.support.history.exchange import USDC

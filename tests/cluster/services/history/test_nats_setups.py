@@ -17,13 +17,13 @@ import pytest
 from nacl.signing import SigningKey
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.history import publisher
-from quorumbook.cluster.history.metrics import PublisherMetrics
-from quorumbook.cluster.history.partitions import Month
-from quorumbook.cluster.history.progress import PublisherProgress
-from quorumbook.cluster.history.publisher import BrokerSetupError, keep_publishing
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.cluster.services.history import publisher
+from quorumbook.cluster.services.history.metrics import PublisherMetrics
+from quorumbook.cluster.services.history.partitions import Month
+from quorumbook.cluster.services.history.progress import PublisherProgress
+from quorumbook.cluster.services.history.publisher import BrokerSetupError, keep_publishing
+from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.node.domain.terms import Intent
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import Exchange
@@ -31,9 +31,9 @@ from tests.support.history.nats_server import nats_server
 
 nats = pytest.importorskip("nats")
 
-from quorumbook.cluster.history import nats_connection  # noqa: E402 - it needs the client
-from quorumbook.cluster.history.nats_broker import NatsBroker  # noqa: E402
-from quorumbook.cluster.history.nats_connection import NatsOptions  # noqa: E402
+from quorumbook.cluster.services.history import nats_connection  # noqa: E402 - it needs the client
+from quorumbook.cluster.services.history.nats_broker import NatsBroker  # noqa: E402
+from quorumbook.cluster.services.history.nats_connection import NatsOptions  # noqa: E402
 
 pytestmark = pytest.mark.integration
 

@@ -13,7 +13,7 @@ from quorumbook.client.history import History, order_lists, record_lists
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.paging import all_items, full_page
 from quorumbook.client.history.records import OrderState, PastOrder
-from quorumbook.cluster.history.event_rows import ORDER_COLUMNS
+from quorumbook.cluster.services.history.event_rows import ORDER_COLUMNS
 from tests.support.history.exchange import Exchange
 
 pytestmark = pytest.mark.integration

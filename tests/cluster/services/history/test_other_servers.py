@@ -16,14 +16,14 @@ from quorumbook.client.history.paging import all_items
 from quorumbook.client.history.past_books import books_before
 from quorumbook.client.history.records import EntryType, FillRecord, OrderState, PastOrder
 from quorumbook.client.history.schema import PARTITIONED
-from quorumbook.cluster.history import other_servers
-from quorumbook.cluster.history.expiry import read_expiry, set_expiry
-from quorumbook.cluster.history.other_servers import changing_months, move_before
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history import other_servers
+from quorumbook.cluster.services.history.expiry import read_expiry, set_expiry
+from quorumbook.cluster.services.history.other_servers import changing_months, move_before
+from quorumbook.cluster.services.history.retention import remove_before
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_retention import DAY_NS, FEBRUARY_NS, answers
+from tests.cluster.services.history.test_retention import DAY_NS, FEBRUARY_NS, answers
 from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
@@ -183,7 +183,7 @@ def test_query_by_account_or_market_scans_only_one_server(
 def test_today_is_recorded_and_read_while_the_server_of_january_is_down(
     servers: Servers, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.history.writer.BOOKS_EVERY", 1)
+    monkeypatch.setattr("quorumbook.cluster.services.history.writer.BOOKS_EVERY", 1)
     exchange = Exchange(tmp_path, step_ns=DAY_NS)
     while exchange.driver.venue.stamp_ns < MARCH_NS:
         exchange.trade(Intent.BUY_YES, 3, 0.40)
@@ -283,7 +283,7 @@ def test_silent_server_of_january_stops_neither_recording_nor_questions_about_to
                 assert about_today(history, database, exchange) == before
 
             set_expiry(database, DAY_NS)
-            monkeypatch.setattr("quorumbook.cluster.history.writer.BOOKS_EVERY", 1)
+            monkeypatch.setattr("quorumbook.cluster.services.history.writer.BOOKS_EVERY", 1)
             exchange.trade(Intent.BUY_YES, 2, 0.40)
             exchange.history(servers.address).close()
             assert read_expiry(database).expired_ns > FEBRUARY_NS

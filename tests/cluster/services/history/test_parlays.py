@@ -15,11 +15,11 @@ from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.parlays import TABLES
 from quorumbook.client.history.records import PastLeg
 from quorumbook.client.parlay_legs import ParlayLeg
-from quorumbook.cluster.history.export import CsvOutput, Selection, export
-from quorumbook.cluster.history.publisher import message_of
-from quorumbook.cluster.history.rewind import rewind
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.markets.maker.house.report import read_house
+from quorumbook.cluster.services.history.export import CsvOutput, Selection, export
+from quorumbook.cluster.services.history.publisher import message_of
+from quorumbook.cluster.services.history.rewind import rewind
+from quorumbook.cluster.services.history.writer import HistoryWriter
+from quorumbook.cluster.services.markets.maker.house.report import read_house
 from quorumbook.node.domain.terms import FIRST_PARLAY, DeclineReason, LegResult, ParlayState
 from quorumbook.node.protocol.messages import MARKET_DATA
 from tests.support.history.venue_log import feeds_of

@@ -14,15 +14,15 @@ from click.testing import CliRunner
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.app import app
-from quorumbook.cluster.history.log_ranges import ROW_KINDS
-from quorumbook.cluster.history.parquet_follower import ParquetFollower, Position
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.history.log_ranges import ROW_KINDS
+from quorumbook.cluster.services.history.parquet_follower import ParquetFollower, Position
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
-from tests.cluster.history.test_writer import ENDING
+from tests.cluster.services.history.test_writer import ENDING
 from tests.support.history.exchange import Exchange
 from tests.support.history.venue_log import VenueLog, feeds_of
 from tests.support.paths import ROOT

@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook.cluster.history.progress import Progress
+from quorumbook.cluster.services.history.progress import Progress
 
 
 @pytest.fixture

@@ -12,8 +12,8 @@ import pytest
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.event_log import frames_after
-from quorumbook.cluster.history.progress import PublisherProgress
-from quorumbook.cluster.history.publisher import FEEDS, publish_all
+from quorumbook.cluster.services.history.progress import PublisherProgress
+from quorumbook.cluster.services.history.publisher import FEEDS, publish_all
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 from tests.support.history.nats_server import nats_server
@@ -31,7 +31,7 @@ def server(tmp_path: Path) -> Iterator[str]:
 def test_each_event_is_published_once_across_publisher_restarts(
     server: str, tmp_path: Path
 ) -> None:
-    from quorumbook.cluster.history.nats_broker import NatsBroker  # noqa: PLC0415
+    from quorumbook.cluster.services.history.nats_broker import NatsBroker  # noqa: PLC0415
 
     exchange = Exchange(tmp_path)
     for _ in range(150):

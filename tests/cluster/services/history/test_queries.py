@@ -12,8 +12,8 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.paging import Page
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.records import Candle, OrderState, TradeRecord
-from quorumbook.cluster.history import writer as history_writer
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history import writer as history_writer
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.terms import ASK, BID
 from quorumbook.node.engine.queries import depth_bytes
 from tests.support.flows.values import ACCOUNTS

@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import Database, Row, open_database
-from quorumbook.cluster.history.rebuild import rebuild
-from quorumbook.cluster.history.writer import HistoryWriter
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.rebuild import rebuild
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.audit.directory import AuditError
 from quorumbook.node.audit.saved_log import archive_segments, committed_entries
 from quorumbook.node.consensus.journal.journal import Journal
-from tests.cluster.history.test_writer import ENDING
+from tests.cluster.services.history.test_writer import ENDING
 from tests.support.history.venue_log import VenueLog, feeds_of
 
 SEGMENT_BYTES = 8_000

@@ -5,9 +5,9 @@ from contextlib import closing
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import recent_prices
-from quorumbook.cluster.catalogue.live_prices import LivePrice, write_live_price
-from quorumbook.cluster.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue import recent_prices
+from quorumbook.cluster.runtime.catalogue.live_prices import LivePrice, write_live_price
+from quorumbook.cluster.runtime.catalogue.store import Store
 
 pytestmark = pytest.mark.integration
 SECOND = 10**9

@@ -14,13 +14,13 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import addresses_of
-from quorumbook.cluster.history import event_stream, following
-from quorumbook.cluster.history.recorder import Recorder
+from quorumbook.cluster.services.history import event_stream, following
+from quorumbook.cluster.services.history.recorder import Recorder
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.event_routes import event_count
-from tests.cluster.history.test_writer import recorded_holdings, with_money
+from tests.cluster.services.history.test_writer import recorded_holdings, with_money
 from tests.support.history.venue_log import feeds_of, holdings_of
 from tests.support.node.gateway_node import (
     least_lots,

@@ -14,12 +14,12 @@ from click.testing import CliRunner, Result
 from quorumbook.client.history import History, HistoryMismatchError
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.source import OtherClusterError, update_source
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.history import history_process
-from quorumbook.cluster.history.rewind import rewind
-from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy.history import history_process
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_recorder import (
+from tests.cluster.services.history.test_recorder import (
     BRISK,
     check,
     recorded,

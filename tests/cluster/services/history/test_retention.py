@@ -10,9 +10,9 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import EntryType, PastOrder
 from quorumbook.client.history.statements import CARRIED_PURCHASES
-from quorumbook.cluster.catalogue import reward_tables, reward_terms
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, ME, USDC, Exchange
@@ -199,7 +199,7 @@ def test_candles_begin_with_the_first_trade_after_it_was_removed(
 def test_ended_orders_are_removed_in_several_steps(
     address: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.history.retention.ORDERS_AT_ONCE", 4)
+    monkeypatch.setattr("quorumbook.cluster.services.history.retention.ORDERS_AT_ONCE", 4)
     traded_for_two_months(address, tmp_path)
     with History.open(address) as history, closing(open_database(address)) as database:
         before = history.scan(PastOrder).items

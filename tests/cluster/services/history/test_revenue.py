@@ -8,8 +8,8 @@ import pytest
 from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.revenue import DAY_NS, TABLES
-from quorumbook.cluster.history import writer
-from quorumbook.cluster.history.retention import remove_before
+from quorumbook.cluster.services.history import writer
+from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.node.domain.terms import Intent
 from tests.support.commands import accounts, lifecycle, rules
 from tests.support.commands import basic as c

@@ -13,26 +13,9 @@ import pytest
 from quorumbook.client.history.database import DatabaseError, Row, open_database
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.backups.contents import Contents
-from quorumbook.cluster.backups.web_tables import load_tables
-from quorumbook.cluster.catalogue import moderation_tables, play_tables, reward_terms, webhook
-from quorumbook.cluster.catalogue.live_scores import LiveScore, read_scores, write_scores
-from quorumbook.cluster.catalogue.parlay_legs import (
-    HouseTerms,
-    Offer,
-    OfferedLeg,
-    read_offer,
-    write_offer,
-)
-from quorumbook.cluster.catalogue.recent_prices import note_price
-from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, statement_of
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.catalogue.tables import Kind, write_entry, write_picture
-from quorumbook.cluster.deploy.programs import BACKUP, PROGRAMS
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.history.rewind import rewind
-from quorumbook.cluster.launch.databases import existing
-from quorumbook.cluster.machines.database_roles import (
+from quorumbook.cluster.operations.deploy.programs import BACKUP, PROGRAMS
+from quorumbook.cluster.operations.launch.databases import existing
+from quorumbook.cluster.operations.machines.database_roles import (
     GROUP,
     OWNERS,
     ROLES,
@@ -40,11 +23,33 @@ from quorumbook.cluster.machines.database_roles import (
     new_passwords,
     role_name,
 )
-from quorumbook.cluster.machines.server_settings import database_setup
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.rewards import dues
-from quorumbook.cluster.rewards.calculator import Calculator
-from quorumbook.cluster.web.leader_names import note_change
+from quorumbook.cluster.operations.machines.server_settings import database_setup
+from quorumbook.cluster.runtime.catalogue import (
+    moderation_tables,
+    play_tables,
+    reward_terms,
+    webhook,
+)
+from quorumbook.cluster.runtime.catalogue.live_scores import LiveScore, read_scores, write_scores
+from quorumbook.cluster.runtime.catalogue.parlay_legs import (
+    HouseTerms,
+    Offer,
+    OfferedLeg,
+    read_offer,
+    write_offer,
+)
+from quorumbook.cluster.runtime.catalogue.recent_prices import note_price
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day, statement_of
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry, write_picture
+from quorumbook.cluster.services.backups.contents import Contents
+from quorumbook.cluster.services.backups.web_tables import load_tables
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.rewind import rewind
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.rewards import dues
+from quorumbook.cluster.services.rewards.calculator import Calculator
+from quorumbook.cluster.services.web.leader_names import note_change
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
@@ -330,8 +335,15 @@ def test_every_table_has_an_owner(tmp_path: Path) -> None:
             rows = transaction.rows("SELECT name FROM sqlite_master WHERE type = 'table'")
             rows += transaction.rows("SELECT name FROM schema_versions")
     names = {name for (name,) in rows}
-    for folder in ("client/history", "cluster/history", "cluster/catalogue", "cluster/web"):
-        for file in set((ROOT / folder).rglob("*.py")) - {ROOT / "cluster/web/login/local_copy.py"}:
+    for folder in (
+        "client/history",
+        "cluster/services/history",
+        "cluster/runtime/catalogue",
+        "cluster/services/web",
+    ):
+        for file in set((ROOT / folder).rglob("*.py")) - {
+            ROOT / "cluster/services/web/login/local_copy.py"
+        }:
             names |= {*re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)", file.read_text())}
 
     assert {one for one in names if one.partition("_")[0] not in OWNERS} == {"schema_versions"}

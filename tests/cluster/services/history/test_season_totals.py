@@ -10,15 +10,20 @@ import pytest
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.source import update_source
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue import season_totals, seasons
-from quorumbook.cluster.catalogue.play_tables import add_user
-from quorumbook.cluster.catalogue.refunds import note_refund
-from quorumbook.cluster.catalogue.season_boundaries import unsaved_boundaries
-from quorumbook.cluster.catalogue.season_totals import Totals, read_page, save_next_page, save_page
-from quorumbook.cluster.history.binding import prepare
+from quorumbook.cluster.runtime.catalogue import season_totals, seasons
+from quorumbook.cluster.runtime.catalogue.play_tables import add_user
+from quorumbook.cluster.runtime.catalogue.refunds import note_refund
+from quorumbook.cluster.runtime.catalogue.season_boundaries import unsaved_boundaries
+from quorumbook.cluster.runtime.catalogue.season_totals import (
+    Totals,
+    read_page,
+    save_next_page,
+    save_page,
+)
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.history.binding import prepare
 from quorumbook.node.domain.terms import AccountMode, Intent
-from tests.cluster.history.test_seasons import Seasons, board
+from tests.cluster.services.history.test_seasons import Seasons, board
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import address_of, key_of
 from tests.support.history.exchange import USDC

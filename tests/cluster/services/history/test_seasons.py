@@ -9,13 +9,18 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.seasons import Season, all_seasons, begin_season, end_season
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.web.leaderboard import in_season
-from quorumbook.cluster.web.ranking import Ranking, Trader
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.seasons import (
+    Season,
+    all_seasons,
+    begin_season,
+    end_season,
+)
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.web.leaderboard import in_season
+from quorumbook.cluster.services.web.ranking import Ranking, Trader
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_ranking import Board
+from tests.cluster.services.history.test_ranking import Board
 from tests.support.engine.venue_driver import address_of
 from tests.support.history.exchange import USDC
 

@@ -8,8 +8,8 @@ import pytest
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.history import writer as history_writer
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history import writer as history_writer
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain import terms
 from tests.benchmarks.stage import DEPOSIT_MICRO_USDC, Stage
 from tests.support.history.postgresql_server import PostgresqlServer

@@ -13,9 +13,9 @@ from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.revenue import TABLES as SUMS
 from quorumbook.client.history.schema import TABLES
-from quorumbook.cluster.history import writer
-from quorumbook.cluster.history.rewind import rewind
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history import writer
+from quorumbook.cluster.services.history.rewind import rewind
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.node.domain.terms import AccountMode, Intent
 from quorumbook.node.engine.venue import Venue
 from tests.support.commands import accounts as a

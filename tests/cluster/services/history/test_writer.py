@@ -6,8 +6,8 @@ import pytest
 
 from quorumbook.client.history import History
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.history import writer as history_writer
-from quorumbook.cluster.history.writer import HistoryWriter
+from quorumbook.cluster.services.history import writer as history_writer
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from tests.support.commands import basic as c
 from tests.support.flows.strategies import Step
 from tests.support.history.venue_log import Holdings, VenueLog, feeds_of, holdings_of

@@ -1,1 +1,1 @@
-"""Tests of `cluster/markets`."""
+"""Tests of `cluster/services/markets`."""

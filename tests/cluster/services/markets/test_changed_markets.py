@@ -11,12 +11,12 @@ from nacl.signing import SigningKey
 from structlog.testing import capture_logs
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets import scheduler as scheduling
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.markets.unserved_markets import shut_unserved
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets import scheduler as scheduling
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.markets.unserved_markets import shut_unserved
 from quorumbook.node.domain.terms import FeeShape, MarketState, Role
 from tests.support.markets import Exchange, file_of, with_exchange
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook.cluster.markets.corrected_titles import is_respelled
+from quorumbook.cluster.services.markets.corrected_titles import is_respelled
 
 
 @pytest.mark.parametrize(

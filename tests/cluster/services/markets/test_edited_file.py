@@ -8,12 +8,12 @@ from typing import NamedTuple
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.markets import run_markets
-from quorumbook.cluster.local.side_processes import running, stop_side_processes
-from quorumbook.cluster.markets.accepted import markets_file_trouble
-from quorumbook.cluster.venue.clients import read
-from tests.cluster.markets.test_up_markets import started
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy.markets import run_markets
+from quorumbook.cluster.runtime.local.side_processes import running, stop_side_processes
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.markets.accepted import markets_file_trouble
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

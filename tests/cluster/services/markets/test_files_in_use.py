@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.markets.edited_rules import refuse_edited_rules, sold_rule
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import HOUR_NS, MarketsFileError
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
-from tests.cluster.markets.resolvers.world import CHAINLINK, World, with_world
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules, sold_rule
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketsFileError
+from tests.cluster.services.markets.resolvers.world import CHAINLINK, World, with_world
 
 ROW = "event,market,{}\nE,M,{}\n"
 SERIES = '[[series]]\nname = "btc"\ntitle = "Up?"\nperiod = "{}"\n{}\n'

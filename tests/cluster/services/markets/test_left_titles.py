@@ -6,9 +6,9 @@ from unittest.mock import patch
 
 import pytest
 
-from quorumbook.cluster.markets import corrected_titles
-from quorumbook.cluster.markets.corrected_titles import LeftTitles, is_respelled
-from quorumbook.cluster.markets.model import MarketsFileError, Place
+from quorumbook.cluster.services.markets import corrected_titles
+from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, is_respelled
+from quorumbook.cluster.services.markets.model import MarketsFileError, Place
 
 
 def test_typo_is_found_among_many_similar_titles_without_comparing_all_pairs() -> None:

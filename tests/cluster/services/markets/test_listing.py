@@ -21,12 +21,12 @@ from quorumbook.client.commands.administration import Administration
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from tests.support.free_ports import free_ports
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until

@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.markets.file import MarketsFile, read_markets_file
-from quorumbook.cluster.markets.maker.funding import Cash, shortage
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.markets.model import HOUR_NS, MarketPlan, MarketsFileError, Terms
-from quorumbook.cluster.markets.series import Series
-from quorumbook.cluster.output.times import at_text
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.maker.funding import Cash, shortage
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.model import HOUR_NS, MarketPlan, MarketsFileError, Terms
+from quorumbook.cluster.services.markets.series import Series
 
 FED = "Will the Fed cut rates by 25 basis points or more in January 2027?"
 SERIES = '[[series]]\nname = "btc"\ntitle = "BTC at {end:%H:%M}"\nperiod = "1h"\n'

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.monitoring.market_checks import check_minimum_sizes
-from tests.cluster.markets.maker.test_following import row
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, with_world
+from quorumbook.cluster.operations.monitoring.market_checks import check_minimum_sizes
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from tests.cluster.services.markets.maker.test_following import row
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, with_world
 from tests.support.sports import EXAMPLES
 
 MINIMUMS = 'min_shares = 5\nmin_value = "$1"\n'

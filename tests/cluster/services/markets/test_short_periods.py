@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cluster.markets.resolvers.world import CHAINLINK, World, with_world
+from tests.cluster.services.markets.resolvers.world import CHAINLINK, World, with_world
 from tests.support.markets import file_of
 
 JSON = 'json = "https://a.example/{time}", value = "/price"'

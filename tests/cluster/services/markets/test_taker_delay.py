@@ -5,14 +5,20 @@ from pathlib import Path
 import pytest
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.cells import read_taker_delay
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.subsidy_warnings import subsidy_warnings
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.cells import read_taker_delay
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.subsidy_warnings import subsidy_warnings
 from quorumbook.node.domain.terms import Intent, MarketState
-from tests.cluster.markets.maker.test_following import FOLLOW, SIMULATED, Venue, on_price, row
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, with_world
+from tests.cluster.services.markets.maker.test_following import (
+    FOLLOW,
+    SIMULATED,
+    Venue,
+    on_price,
+    row,
+)
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, with_world
 from tests.support.markets import USDC
 from tests.support.sports import EXAMPLES
 

@@ -14,21 +14,21 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.app import app
-from quorumbook.cluster.deploy.markets import require_unedited_file, run_markets
-from quorumbook.cluster.deploy.programs import MARKETS_FOLDERS
-from quorumbook.cluster.deploy.side_upgrade import SideUpgrade
-from quorumbook.cluster.deploy.upgrade_record import UpgradeRecord
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import holds_cluster
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import MarketPlan
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.source import Simulated, parse_source
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.markets import require_unedited_file, run_markets
+from quorumbook.cluster.operations.deploy.programs import MARKETS_FOLDERS
+from quorumbook.cluster.operations.deploy.side_upgrade import SideUpgrade
+from quorumbook.cluster.operations.deploy.upgrade_record import UpgradeRecord
+from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import MarketPlan
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.source import Simulated, parse_source
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

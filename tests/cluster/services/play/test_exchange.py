@@ -13,20 +13,20 @@ import pytest
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.exchange import Exchange
-from quorumbook.cluster.deploy.play import key_file, start_granter
-from quorumbook.cluster.deploy.programs import GRANTER
-from quorumbook.cluster.granter import grant_once
-from quorumbook.cluster.local.deployment import read_key
-from quorumbook.cluster.local.process_table import signal_lock_holder
-from quorumbook.cluster.local.processes import start_nodes, stop_nodes
-from quorumbook.cluster.local.side_processes import lock_file, running, stop_side_processes
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.probe import NO_ANSWER, OK
-from quorumbook.cluster.venue.clients import trade
-from quorumbook.cluster.venue.deposits import open_account
-from quorumbook.cluster.venue.play_money import mark_address
+from quorumbook.cluster.operations.deploy.play import key_file, start_granter
+from quorumbook.cluster.operations.deploy.programs import GRANTER
+from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.cluster.runtime.local.process_table import signal_lock_holder
+from quorumbook.cluster.runtime.local.processes import start_nodes, stop_nodes
+from quorumbook.cluster.runtime.local.side_processes import lock_file, running, stop_side_processes
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.probe import NO_ANSWER, OK
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.runtime.venue.deposits import open_account
+from quorumbook.cluster.runtime.venue.play_money import mark_address
+from quorumbook.cluster.services.play.granter import grant_once
 from quorumbook.node.domain.terms import Role
-from tests.cluster.backups.test_lost_exchange import commit_index, restored
+from tests.cluster.services.backups.test_lost_exchange import commit_index, restored
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet

@@ -10,8 +10,15 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from quorumbook.cluster.local.process_table import lock_holder, signal_lock_holder
-from tests.cluster.play.test_page import SIGN_UP, NewPhone, Phone, chromium, new_phone, play
+from quorumbook.cluster.runtime.local.process_table import lock_holder, signal_lock_holder
+from tests.cluster.services.play.test_page import (
+    SIGN_UP,
+    NewPhone,
+    Phone,
+    chromium,
+    new_phone,
+    play,
+)
 from tests.support.waiting import wait_until
 from tests.support.web.passkeys import on_localhost
 from tests.support.web.play_exchange import PlayExchange, play_exchange

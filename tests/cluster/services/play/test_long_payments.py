@@ -6,15 +6,15 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, REFUND_FROM, Request
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.moderation import payments, refunding
-from quorumbook.cluster.moderation.jobs import run_requests
-from quorumbook.cluster.venue.clients import trade
-from tests.cluster.play.test_exchange import cash
-from tests.cluster.play.test_members import (
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER, REFUND_FROM, Request
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.play.moderation import payments, refunding
+from quorumbook.cluster.services.play.moderation.jobs import run_requests
+from tests.cluster.services.play.test_exchange import cash
+from tests.cluster.services.play.test_members import (
     bet,
     exchange,
     new_market,

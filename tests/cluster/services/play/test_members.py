@@ -11,21 +11,21 @@ import pytest
 from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.moderation_tables import (
+from quorumbook.cluster.operations.deploy.play import start_granter
+from quorumbook.cluster.operations.deploy.programs import GRANTER
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
     add_request,
     last_requests,
     waiting_requests,
 )
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.deploy.play import start_granter
-from quorumbook.cluster.deploy.programs import GRANTER
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.moderation import payments, refunding, top_up
-from quorumbook.cluster.moderation.jobs import run_requests
-from quorumbook.cluster.moderation.members import MEMBER_ACTIONS
-from quorumbook.cluster.venue.clients import trade
-from tests.cluster.play.test_exchange import cash, new_wallet
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.play.moderation import payments, refunding, top_up
+from quorumbook.cluster.services.play.moderation.jobs import run_requests
+from quorumbook.cluster.services.play.moderation.members import MEMBER_ACTIONS
+from tests.cluster.services.play.test_exchange import cash, new_wallet
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet
 from tests.support.web.play_exchange import PlayExchange, await_grant, play_exchange

@@ -12,7 +12,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Locator, expect
 
-from tests.cluster.web.test_page import PATIENCE_MS, chromium
+from tests.cluster.services.web.test_page import PATIENCE_MS, chromium
 from tests.support.waiting import wait_until
 from tests.support.web.passkeys import Authenticator, on_localhost
 from tests.support.web.play_exchange import PlayExchange, play_exchange

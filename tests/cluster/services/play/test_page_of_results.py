@@ -5,14 +5,14 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.cluster.play.test_page import (
+from tests.cluster.services.play.test_page import (
     SIGN_UP,
     NewPhone,
     chromium,
     exchange,
     new_phone,
 )
-from tests.cluster.web.test_page_journeys import inspect
+from tests.cluster.services.web.test_page_journeys import inspect
 from tests.support.web.moderators import Moderator, soon
 from tests.support.web.play_exchange import PlayExchange
 

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.deploy.programs import GRANTER, WEB
-from quorumbook.cluster.deploy.starter import await_programs, start_program
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.programs import GRANTER, WEB
+from quorumbook.cluster.operations.deploy.starter import await_programs, start_program
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
 from tests.released.web.databases import use_database, web_address
 from tests.support.terminal import Terminal
 from tests.support.web.browser import Browser, Wallet

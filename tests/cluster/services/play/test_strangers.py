@@ -9,15 +9,15 @@ import pytest
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.members.privacy import FOR_STRANGERS
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.play_exchange import PlayExchange, await_grant, play_exchange
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 QUESTION = "Will it snow on Friday?"
-PICTURE = Path(__file__).parents[3] / "cluster/web/page/src/pictures/icon-192.png"
+PICTURE = Path(__file__).parents[4] / "cluster/web/page/src/pictures/icon-192.png"
 
 
 @pytest.fixture(scope="module")

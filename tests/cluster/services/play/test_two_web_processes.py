@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import season_totals
-from quorumbook.cluster.catalogue.season_boundaries import unsaved_boundaries
-from quorumbook.cluster.deploy.web import choose_url
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.web.settings import WebSettings, load_settings
+from quorumbook.cluster.operations.deploy.web import choose_url
+from quorumbook.cluster.runtime.catalogue import season_totals
+from quorumbook.cluster.runtime.catalogue.season_boundaries import unsaved_boundaries
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.services.web.settings import WebSettings, load_settings
 from tests.released.kinds.member import new_key
 from tests.support.free_ports import free_ports
 from tests.support.waiting import wait_until

@@ -11,14 +11,14 @@ import msgspec
 import pytest
 
 from quorumbook.client.history.database import Database, DatabaseError, open_database
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue.reward_earnings import statement_of, totals_of
-from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms, read_settings
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.history.retention import remove_before
-from quorumbook.cluster.rewards.calculator import Calculator
-from quorumbook.cluster.rewards.day import Statement, calculate_again
-from quorumbook.cluster.rewards.liquidity import moments
+from quorumbook.cluster.runtime.catalogue.reward_earnings import statement_of, totals_of
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms, read_settings
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.history.retention import remove_before
+from quorumbook.cluster.services.rewards.calculator import Calculator
+from quorumbook.cluster.services.rewards.day import Statement, calculate_again
+from quorumbook.cluster.services.rewards.liquidity import moments
 from quorumbook.node.domain.terms import SAME_ACCOUNT, Intent, PauseLevel, PauseScope
 from tests.support.commands import basic as c
 from tests.support.commands.accounts import SubaccountOpen, Transfer
@@ -196,7 +196,7 @@ def test_order_whose_end_was_removed_from_the_history_earns_no_more(
     exchange.quote(2, 4_900, 5_100, 100)
     exchange.record()
     # Release 0.8 did not wait for the payer.
-    with patch("quorumbook.cluster.history.retention._require_rewards_calculated"):
+    with patch("quorumbook.cluster.services.history.retention._require_rewards_calculated"):
         remove_before(exchange.database, exchange.now_ns)
     assert exchange.end_day(november) == {(2, "liquidity", 1): 90 * USDC}
     with exchange.database.transaction() as transaction:

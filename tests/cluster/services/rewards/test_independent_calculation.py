@@ -14,9 +14,9 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import reward_terms
-from quorumbook.cluster.catalogue.reward_terms import Pool, ReferralTerms
-from quorumbook.cluster.rewards.calculator import Calculator
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms
+from quorumbook.cluster.services.rewards.calculator import Calculator
 from quorumbook.node.domain.terms import Intent, MarketState, PauseScope, Side
 from tests.support.commands import basic as c
 from tests.support.commands.lifecycle import Pause

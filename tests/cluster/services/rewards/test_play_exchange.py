@@ -16,16 +16,16 @@ from quorumbook.client import Client
 from quorumbook.client.commands.administration import Administration
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day
-from quorumbook.cluster.catalogue.reward_terms import day_of
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.deploy.payer import start_payer
-from quorumbook.cluster.deploy.programs import PAYER
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.rewards.play_payer import PlayPayer
-from quorumbook.cluster.rewards.status import PayerStatus
-from tests.cluster.play.test_page import Phone
-from tests.cluster.web.test_page import chromium
+from quorumbook.cluster.operations.deploy.payer import start_payer
+from quorumbook.cluster.operations.deploy.programs import PAYER
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_of
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.rewards.play_payer import PlayPayer
+from quorumbook.cluster.services.rewards.status import PayerStatus
+from tests.cluster.services.play.test_page import Phone
+from tests.cluster.services.web.test_page import chromium
 from tests.support.rewarded_exchange import DAY, USDC
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -9,13 +9,13 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day
-from quorumbook.cluster.catalogue.reward_terms import day_of, day_text
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
-from tests.cluster.rewards.test_play_exchange import address_of, buy, cash, own
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_clients import PROGRAMS, clients
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day
+from quorumbook.cluster.runtime.catalogue.reward_terms import day_of, day_text
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from tests.cluster.services.rewards.test_play_exchange import address_of, buy, cash, own
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_clients import PROGRAMS, clients
 from tests.support.rewarded_exchange import DAY, USDC
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

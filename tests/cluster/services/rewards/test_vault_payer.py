@@ -14,18 +14,18 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.catalogue import reward_tables, reward_terms
-from quorumbook.cluster.catalogue.reward_earnings import Earning, save_day, total_due
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.reward_wallet import MARK, RewardWallet
-from quorumbook.cluster.chain.sender import UnknownOutcomeError
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.rewards import dues, vault_payer
-from quorumbook.cluster.rewards.status import PayerStatus
-from quorumbook.cluster.rewards.vault_payer import VaultPayer
+from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day, total_due
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.reward_wallet import MARK, RewardWallet
+from quorumbook.cluster.runtime.chain.sender import UnknownOutcomeError
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.services.rewards import dues, vault_payer
+from quorumbook.cluster.services.rewards.status import PayerStatus
+from quorumbook.cluster.services.rewards.vault_payer import VaultPayer
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_web3_chain import authorised
+from tests.cluster.services.settlement.test_web3_chain import authorised
 from tests.support.rewarded_exchange import DAY, FIRST_DAY, USDC
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.rpc_provider import Provider, refused

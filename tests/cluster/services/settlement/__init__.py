@@ -1,1 +1,1 @@
-"""Tests of `cluster/settlement`."""
+"""Tests of `cluster/services/settlement`."""

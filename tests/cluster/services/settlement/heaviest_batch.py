@@ -1,7 +1,7 @@
 """Settle a trading scenario that needs a batch of 33 million gas under rules version 1.
 
-`python -m tests.cluster.settlement.heaviest_batch` exits with 1 if a batch needs more than half of
-the transaction gas limit. It takes a few minutes.
+`python -m tests.cluster.services.settlement.heaviest_batch` exits with 1 if a batch needs more
+than half of the transaction gas limit. It takes a few minutes.
 """
 
 import sys

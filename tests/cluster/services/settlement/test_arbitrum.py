@@ -6,16 +6,16 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.node_errors import TooLargeError
-from quorumbook.cluster.chain.sender import Transaction
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.commands.settlement.settler import _check_binding
-from quorumbook.cluster.machines.placement import Vault
-from quorumbook.cluster.machines.program_settings import settler_settings
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.procedures import chain_findings
-from quorumbook.cluster.venue.clients import trade
+from quorumbook.cluster.cli.commands.settlement.settler import _check_binding
+from quorumbook.cluster.operations.machines.placement import Vault
+from quorumbook.cluster.operations.machines.program_settings import settler_settings
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.node_errors import TooLargeError
+from quorumbook.cluster.runtime.chain.sender import Transaction
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.settlement.procedures import chain_findings
 from quorumbook.contracts import deploy
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.devchain.accounts import development_keys

@@ -5,9 +5,9 @@ from contextlib import AsyncExitStack
 
 import pytest
 
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from quorumbook.cluster.settlement.settler.settler import PollIntervals
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development

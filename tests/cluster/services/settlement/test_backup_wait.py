@@ -6,14 +6,14 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.record_types.vault_records import BatchRecord
-from quorumbook.cluster.service.backup_progress import (
+from quorumbook.cluster.runtime.service.backup_progress import (
     PROGRESS_FILE,
     BackupProgress,
     expect_backups,
     write_progress,
 )
-from quorumbook.cluster.settlement.alarms import Alarm
-from quorumbook.cluster.settlement.settler.backup_wait import (
+from quorumbook.cluster.services.settlement.alarms import Alarm
+from quorumbook.cluster.services.settlement.settler.backup_wait import (
     ALARM_S,
     USUAL_S,
     BackupFolders,

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings, target
 from hypothesis import strategies as st
 
-from quorumbook.cluster.chain.payload import read
+from quorumbook.cluster.runtime.chain.payload import read
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.terms import AccountMode, Intent
 from quorumbook.node.engine.settlement.gas_budget import FIXED_GAS, PAYMENT_GAS

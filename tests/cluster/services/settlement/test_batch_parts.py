@@ -11,7 +11,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -20,30 +20,34 @@ from quorumbook.cluster.chain.payload import (
     read,
     write,
 )
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.alarms import Alarm, BatchInPartsAlarm, ForeignPartsAlarm
-from quorumbook.cluster.settlement.ledger.history import next_entries
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.old_vaults import splitting
-from quorumbook.cluster.settlement.old_vaults.batch_parts import divide
-from quorumbook.cluster.settlement.old_vaults.remainder import NotInBatchError, remainder
-from quorumbook.cluster.settlement.procedures.multisig_message import (
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.alarms import (
+    Alarm,
+    BatchInPartsAlarm,
+    ForeignPartsAlarm,
+)
+from quorumbook.cluster.services.settlement.ledger.history import next_entries
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.services.settlement.old_vaults import splitting
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import divide
+from quorumbook.cluster.services.settlement.old_vaults.remainder import NotInBatchError, remainder
+from quorumbook.cluster.services.settlement.procedures.multisig_message import (
     MessageFileError,
     write_message,
 )
-from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from quorumbook.cluster.settlement.settler.settler import Settler
-from quorumbook.cluster.settlement.settler.verifier import header_of
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault
+from quorumbook.cluster.services.settlement.settler.settler import Settler
+from quorumbook.cluster.services.settlement.settler.verifier import header_of
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_batch_gas import CASH, OWNERS, MeteredVenue, steps
-from tests.cluster.settlement.test_exits import USDC, Owner, account_of, settle
-from tests.cluster.settlement.test_key_rotation import Operators
-from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE
-from tests.cluster.settlement.test_undo import GUARDIAN, cash, take_back
-from tests.cluster.settlement.test_vault_version_2 import signed
+from tests.cluster.services.settlement.test_batch_gas import CASH, OWNERS, MeteredVenue, steps
+from tests.cluster.services.settlement.test_exits import USDC, Owner, account_of, settle
+from tests.cluster.services.settlement.test_key_rotation import Operators
+from tests.cluster.services.settlement.test_settlers_on_chain import DEADLINE_S, PACE
+from tests.cluster.services.settlement.test_undo import GUARDIAN, cash, take_back
+from tests.cluster.services.settlement.test_vault_version_2 import signed
 from tests.support.engine.venue_driver import address_of
 from tests.support.example_counts import FEWER
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue

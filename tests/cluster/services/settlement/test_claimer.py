@@ -7,16 +7,16 @@ from typing import Any, Final
 import pytest
 from msgspec.structs import astuple
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.sender import InsufficientGasFundsError
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.claimer import running
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.claimer import CLAIM_GAS, PART_SECONDS, Claimer
-from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
-from quorumbook.cluster.settlement.claimer.sender import BudgetUsedError
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.sender import InsufficientGasFundsError
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.claimer import running
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.claimer import CLAIM_GAS, PART_SECONDS, Claimer
+from quorumbook.cluster.services.settlement.claimer.metrics import ClaimerMetrics
+from quorumbook.cluster.services.settlement.claimer.sender import BudgetUsedError
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.free_ports import free_ports
 from tests.support.settlement.development_chain import Development

@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, Budget, open_budget
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.claimer.budget import DAY_SECONDS, Budget, open_budget
 
 NOON = 20_000.5 * DAY_SECONDS
 

@@ -3,7 +3,10 @@
 import pytest
 
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
-from quorumbook.cluster.settlement.settler.confirmation_wait import ALARM_S, OTHER_REPLICA_ALARM_S
+from quorumbook.cluster.services.settlement.settler.confirmation_wait import (
+    ALARM_S,
+    OTHER_REPLICA_ALARM_S,
+)
 from tests.support.reference_model.settlement import ModelExchange, SettlementWorld, begun_world
 
 pytestmark = pytest.mark.integration

@@ -15,9 +15,9 @@ import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
 from quorumbook.client import Client
-from quorumbook.cluster.load.demonstration import await_final
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.demo.load.demonstration import await_final
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS
 from quorumbook.node.domain.terms import Intent
 from tests.support.backups import backup_command

@@ -7,9 +7,9 @@ from eth_abi.abi import encode
 from hexbytes import HexBytes
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.chain import data_fee
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.runtime.chain import data_fee
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.rpc_provider import Provider, refused
 

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.backups.files import StoreError
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.restored_data import confirmed_point, open_backups
-from quorumbook.cluster.settlement.alarms import CannotHaltAlarm
-from quorumbook.cluster.settlement.settler.stopper import Stopper
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.services.backups.files import StoreError
+from quorumbook.cluster.services.settlement.alarms import CannotHaltAlarm
+from quorumbook.cluster.services.settlement.settler.stopper import Stopper
 from tests.support.arbitrum.chain import running_arbitrum
 from tests.support.arbitrum.fast_exchange import FastExchange, running_fast_exchange
 from tests.support.exchanges import Operators

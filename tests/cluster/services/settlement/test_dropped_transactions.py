@@ -10,12 +10,12 @@ import pytest
 from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
 
-from quorumbook.cluster.chain import executing, sender
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.sender import Sender, Transaction
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_chain import GasTooExpensiveError
-from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.runtime.chain import executing, sender
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.sender import Sender, Transaction
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_chain import GasTooExpensiveError
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import CHAIN_ID, development_keys
 from tests.support.arbitrum.provider import ArbitrumProvider, three_providers, urls_of

@@ -12,13 +12,13 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.deploy.settlement import ANVIL
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import found, stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.settlement import ANVIL
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import found, stop_side_processes
+from quorumbook.cluster.services.settlement.bound_vault import (
     DEVELOPMENT,
     await_settled,
     bound_vault,

@@ -9,18 +9,18 @@ from click.testing import CliRunner
 from msgspec.structs import astuple
 
 from quorumbook.client.record_types.vault_records import VaultRecord
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import (
     MarketMoved,
     Payload,
     PoolBegun,
     PoolMoved,
     write,
 )
-from quorumbook.cluster.chain.sender import InsufficientGasFundsError
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.procedures import exits
+from quorumbook.cluster.runtime.chain.sender import InsufficientGasFundsError
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.services.settlement.procedures import exits
 from quorumbook.contracts.deploy import DeploymentRefusedError, local_account
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development

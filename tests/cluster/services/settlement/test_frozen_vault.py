@@ -13,19 +13,19 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from quorumbook.cluster.chain.lookups.freeze import confirming_urls
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
-from quorumbook.cluster.settlement.settler import freeze_check
-from quorumbook.cluster.web.admission.vault_condition import LATE_SECONDS, VaultCondition
-from quorumbook.cluster.web.settings import ChainSettings
-from quorumbook.cluster.web.venue import chain as web_chain
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.runtime.chain.lookups.freeze import confirming_urls
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
+from quorumbook.cluster.services.settlement.settler import freeze_check
+from quorumbook.cluster.services.web.admission.vault_condition import LATE_SECONDS, VaultCondition
+from quorumbook.cluster.services.web.settings import ChainSettings
+from quorumbook.cluster.services.web.venue import chain as web_chain
 from quorumbook.contracts.deploy import connect
-from tests.cluster.web.conftest import SharedVenue
+from tests.cluster.services.web.conftest import SharedVenue
 from tests.support.exchanges import running_exchange
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.rpc_provider import CannedResponse, Provider

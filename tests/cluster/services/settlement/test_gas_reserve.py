@@ -1,6 +1,6 @@
 """The days that an account's ETH lasts."""
 
-from quorumbook.cluster.chain.gas_reserve import DAY_GAS_LEAST, GasReserve
+from quorumbook.cluster.runtime.chain.gas_reserve import DAY_GAS_LEAST, GasReserve
 
 
 def test_days_follow_the_last_days_spending_also_across_a_refill() -> None:

@@ -8,11 +8,11 @@ import pytest
 from click.testing import CliRunner
 from msgspec.structs import astuple
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of, settle
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

@@ -4,7 +4,7 @@ from itertools import pairwise
 
 import pytest
 
-from quorumbook.cluster.settlement.settler import settler
+from quorumbook.cluster.services.settlement.settler import settler
 from quorumbook.node.domain.codes import Code
 from tests.node.engine.test_vault import bound
 from tests.support.commands import basic as c

@@ -6,8 +6,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.settlement.settler.idling import Idling
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.services.settlement.settler.idling import Idling
 
 
 @pytest.mark.parametrize(

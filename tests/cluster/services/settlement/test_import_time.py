@@ -9,7 +9,7 @@ pytestmark = pytest.mark.integration
 
 _CHECKS = """
 import sys
-import quorumbook.cluster.chain.web3_chain
+import quorumbook.cluster.runtime.chain.web3_chain
 assert "py_ecc.bls" not in sys.modules, "the curve was computed"
 
 import eth_keyfile

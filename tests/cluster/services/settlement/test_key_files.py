@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from eth_keyfile.keyfile import create_keyfile_json
 
-from quorumbook.cluster.settlement.signers.key_signers import private_key
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.services.settlement.signers.key_signers import private_key
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
 KEY = bytes(range(32))
 OPENS_WITH = "Blåbærgrød 7"

@@ -11,12 +11,12 @@ from click.testing import CliRunner
 from structlog.testing import capture_logs
 
 from quorumbook.client import Client, LoginRefusedError
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, read_key
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, make_key, read_key
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_exits import Owner
-from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE
+from tests.cluster.services.settlement.test_exits import Owner
+from tests.cluster.services.settlement.test_settlers_on_chain import DEADLINE_S, PACE
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.plain_settler import plain_settler

@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -16,10 +16,10 @@ from quorumbook.cluster.chain.payload import (
     read,
     write,
 )
-from quorumbook.cluster.chain.typed_data import batch_digest
-from quorumbook.cluster.chain.vault_chain import Header, RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.signers.signatures import (
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest
+from quorumbook.cluster.runtime.chain.vault_chain import Header, RefusedError
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.signers.signatures import (
     SIGNATURE_SIZE,
     address,
     check_quorum,

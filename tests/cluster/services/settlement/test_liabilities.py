@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorumbook.client.inclusion import EMPTY, InclusionError, joined, leaf
-from quorumbook.cluster.settlement.old_vaults.liabilities import Liabilities
+from quorumbook.cluster.services.settlement.old_vaults.liabilities import Liabilities
 
 
 def owner(account: int) -> bytes:

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.reward_wallet import RewardWallet
-from quorumbook.cluster.markets.resolvers.chainlink import ChainlinkReader
-from quorumbook.cluster.markets.source import Chainlink
+from quorumbook.cluster.runtime.chain.reward_wallet import RewardWallet
+from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
+from quorumbook.cluster.services.markets.source import Chainlink
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import CHAIN_ID, running_arbitrum
 from tests.support.arbitrum.exchange import Exchange, metric

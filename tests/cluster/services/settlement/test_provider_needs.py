@@ -7,8 +7,8 @@ from collections.abc import Iterator
 import pytest
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.chain.rpc_nodes import RpcNode, RpcNodes, View
-from quorumbook.cluster.settlement.procedures.chain_findings import check_needs
+from quorumbook.cluster.runtime.chain.rpc_nodes import RpcNode, RpcNodes, View
+from quorumbook.cluster.services.settlement.procedures.chain_findings import check_needs
 from quorumbook.config.chain_providers import provider_name
 from quorumbook.contracts.devchain.accounts import CHAIN_ID
 from quorumbook.contracts.node_provider import NodeProvider

@@ -5,7 +5,7 @@ import socket
 
 import pytest
 
-from quorumbook.cluster.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
 from quorumbook.config.outgoing.proxies import is_local, proxy_of
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider

@@ -5,9 +5,9 @@ from typing import Final
 
 import pytest
 
-from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, read_key
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.runtime.local.secret_files import create
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, read_key
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
 WORDS: Final = [*["abandon"] * 11, "about"]
 ADDRESS: Final = "9858effd232b4033e47d90003d41ec34ecaeda94"

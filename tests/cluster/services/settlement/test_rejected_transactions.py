@@ -11,13 +11,13 @@ from eth_utils.crypto import keccak
 from hexbytes import HexBytes
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.vault_chain import ChainError, RefusedError
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.runtime.chain.deployment import deploy_vault
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_rpc_nodes import FaultyNode
+from tests.cluster.services.settlement.test_rpc_nodes import FaultyNode
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

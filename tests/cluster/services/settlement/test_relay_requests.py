@@ -7,16 +7,16 @@ from urllib.request import ProxyHandler, Request, build_opener
 
 import pytest
 
-from quorumbook.cluster.chain.relaying import TERMS_PATH, Authorization, SendRequest, Token
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.settlement.claimer import relay_queue
-from quorumbook.cluster.settlement.claimer.budget import DAY_SECONDS, Budget
-from quorumbook.cluster.settlement.claimer.claimer import ClaimerStatus
-from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
-from quorumbook.cluster.settlement.claimer.relay_limits import Limits, RelayCounts
-from quorumbook.cluster.settlement.claimer.relay_requests import relay_pages
-from quorumbook.cluster.settlement.claimer.relayer import Relayer
+from quorumbook.cluster.runtime.chain.relaying import TERMS_PATH, Authorization, SendRequest, Token
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.cluster.services.settlement.claimer import relay_queue
+from quorumbook.cluster.services.settlement.claimer.budget import DAY_SECONDS, Budget
+from quorumbook.cluster.services.settlement.claimer.claimer import ClaimerStatus
+from quorumbook.cluster.services.settlement.claimer.metrics import ClaimerMetrics
+from quorumbook.cluster.services.settlement.claimer.relay_limits import Limits, RelayCounts
+from quorumbook.cluster.services.settlement.claimer.relay_requests import relay_pages
+from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
 from tests.support.free_ports import free_ports
 from tests.support.terminal import Terminal
 

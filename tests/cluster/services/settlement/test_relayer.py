@@ -12,15 +12,24 @@ import pytest
 from eth_account import Account
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.relaying import Authorization, Progress, SendRequest, TermsRequest
-from quorumbook.cluster.chain.vault_reader import VaultReader
-from quorumbook.cluster.settlement.claimer.budget import Budget
-from quorumbook.cluster.settlement.claimer.claimer import Claimer
-from quorumbook.cluster.settlement.claimer.metrics import ClaimerMetrics
-from quorumbook.cluster.settlement.claimer.relay_limits import Limits, RelayCounts
-from quorumbook.cluster.settlement.claimer.relayer import RETRY_SECONDS, NotReadyError, Relayer
-from quorumbook.cluster.settlement.claimer.running import claim_until
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.relaying import (
+    Authorization,
+    Progress,
+    SendRequest,
+    TermsRequest,
+)
+from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
+from quorumbook.cluster.services.settlement.claimer.budget import Budget
+from quorumbook.cluster.services.settlement.claimer.claimer import Claimer
+from quorumbook.cluster.services.settlement.claimer.metrics import ClaimerMetrics
+from quorumbook.cluster.services.settlement.claimer.relay_limits import Limits, RelayCounts
+from quorumbook.cluster.services.settlement.claimer.relayer import (
+    RETRY_SECONDS,
+    NotReadyError,
+    Relayer,
+)
+from quorumbook.cluster.services.settlement.claimer.running import claim_until
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.contracts.json_rpc import NodeError
 from tests.support.settlement.development_chain import Development
@@ -186,7 +195,7 @@ def test_relayer_leaves_eth_for_claims_and_pays_no_unusual_gas(
     setup.relayer = setup.start(kept=balance)
     assert setup.refusal(alice.sign(LEAST)) == "relay_budget_used"
 
-    monkeypatch.setattr("quorumbook.cluster.settlement.claimer.relayer.RELAY_GAS", 2_000)
+    monkeypatch.setattr("quorumbook.cluster.services.settlement.claimer.relayer.RELAY_GAS", 2_000)
     setup.relayer = setup.start()
     assert setup.refusal(alice.sign(LEAST)) == "relay_refused"
 

@@ -11,20 +11,26 @@ from unittest.mock import AsyncMock, patch
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.lookups.inbox_reader import FAST_BLOCKS, InboxReader
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.vault_versions import contract_of
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
-from quorumbook.cluster.settlement.procedures.removed_deposits import Forgotten, forget_dead_batches
-from quorumbook.cluster.settlement.settler import credit_check
-from quorumbook.cluster.settlement.settler.chain_watcher import ChainWatcher
-from quorumbook.cluster.settlement.settler.credit_check import CreditCheck
-from quorumbook.cluster.settlement.settler.fast_deposits import UNPOSTED_MAX_S, FastDeposits
-from quorumbook.cluster.settlement.signers.remote_signer import Request
-from quorumbook.cluster.settlement.signers.signed_batches import SignedBatches
-from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.cluster.runtime.chain.lookups.inbox_reader import FAST_BLOCKS, InboxReader
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.settlement.alarms import RemovedEntryAlarm, UncheckedCreditAlarm
+from quorumbook.cluster.services.settlement.procedures.removed_deposits import (
+    Forgotten,
+    forget_dead_batches,
+)
+from quorumbook.cluster.services.settlement.settler import credit_check
+from quorumbook.cluster.services.settlement.settler.chain_watcher import ChainWatcher
+from quorumbook.cluster.services.settlement.settler.credit_check import CreditCheck
+from quorumbook.cluster.services.settlement.settler.fast_deposits import (
+    UNPOSTED_MAX_S,
+    FastDeposits,
+)
+from quorumbook.cluster.services.settlement.signers.remote_signer import Request
+from quorumbook.cluster.services.settlement.signers.signed_batches import SignedBatches
+from quorumbook.cluster.services.settlement.signers.signers import Vault
 from quorumbook.config.chain_providers import opinions
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from tests.support.arbitrum.provider import DOWN, ArbitrumProvider, three_providers, urls_of
@@ -127,7 +133,7 @@ def test_alarm_comes_at_the_next_look_and_ends_if_the_deposit_returns(
 def test_settler_that_has_reported_a_deposit_confirms_its_loss_at_the_first_look(
     credited: Credited, *, is_removed: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.chain.lookups.inbox_reader.FAST_BLOCKS", 1)
+    monkeypatch.setattr("quorumbook.cluster.runtime.chain.lookups.inbox_reader.FAST_BLOCKS", 1)
     inbox = credited.inbox()
     credited.mine(1)
     assert credited.run(inbox.deep_entries(credited.index, credited.index))

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.settlement.procedures.restored import UnknownBatch, unknown_batch
+from quorumbook.cluster.services.settlement.procedures.restored import UnknownBatch, unknown_batch
 
 
 def answering(value: object) -> Any:

@@ -2,9 +2,9 @@
 
 import pytest
 
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_chain import Batch, ChainError, RefusedError
-from quorumbook.cluster.settlement.state_tree.root_ledger import SealedBatch
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_chain import Batch, ChainError, RefusedError
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import SealedBatch
 from quorumbook.node.wallet.keccak import keccak
 from tests.support.settlement.root_vault import RootVault
 

@@ -10,12 +10,12 @@ from pathlib import Path
 import pytest
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import running
-from quorumbook.cluster.settlement.bound_vault import await_settled
-from tests.cluster.settlement.test_embedded_chain import reconcile
-from tests.cluster.web.test_money import TestWallet, sign_withdrawal
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
+from tests.cluster.services.settlement.test_embedded_chain import reconcile
+from tests.cluster.services.web.test_money import TestWallet, sign_withdrawal
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -10,19 +10,23 @@ from msgspec.structs import astuple, replace
 from structlog.testing import capture_logs
 
 from quorumbook.client.record_types.confirmation_records import ConfirmationRecord
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.settlement.procedures import rotation
-from quorumbook.cluster.settlement.settler import batch_signer, chain_watcher, root_verifier
-from quorumbook.cluster.settlement.settler.batch_files import BatchFiles
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key
-from quorumbook.cluster.settlement.signers.signers import Signer
-from quorumbook.cluster.settlement.state_tree import chunks, root_ledger, root_payload
-from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf
-from quorumbook.cluster.settlement.state_tree.tree import Proof, StateTree
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.services.settlement.procedures import rotation
+from quorumbook.cluster.services.settlement.settler import (
+    batch_signer,
+    chain_watcher,
+    root_verifier,
+)
+from quorumbook.cluster.services.settlement.settler.batch_files import BatchFiles
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner, make_key
+from quorumbook.cluster.services.settlement.signers.signers import Signer
+from quorumbook.cluster.services.settlement.state_tree import chunks, root_ledger, root_payload
+from quorumbook.cluster.services.settlement.state_tree.leaves import AccountLeaf
+from quorumbook.cluster.services.settlement.state_tree.tree import Proof, StateTree
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.engine.records.vault_batch import encode_piece
-from tests.cluster.settlement.test_exits import DAY
-from tests.cluster.settlement.test_theft_runbook import Responders, runbook
+from tests.cluster.services.settlement.test_exits import DAY
+from tests.cluster.services.settlement.test_theft_runbook import Responders, runbook
 from tests.support.commands.accounts import WithdrawRequest
 from tests.support.settlement import signer_process
 from tests.support.settlement.root_settlers import OWNERS, RootSettlers, quiet_chain

@@ -11,8 +11,8 @@ import pytest
 from aiohttp import ClientSession, web
 from msgspec.structs import astuple
 
-from quorumbook.cluster.chain.vault_chain import ChainError, Depth, Header, RefusedError
-from quorumbook.cluster.chain.web3_chain import Web3Chain
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, Depth, Header, RefusedError
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development
 

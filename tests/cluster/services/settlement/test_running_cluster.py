@@ -13,8 +13,8 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.client.commands.vault import Stage
-from quorumbook.cluster.app import app
-from quorumbook.cluster.venue.clients import read
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import DEVCHAIN, Development, running
 from tests.support.terminal import Terminal
@@ -22,7 +22,7 @@ from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration
 
-QUORUMBOOK = (sys.executable, "-c", "from quorumbook.cluster.app import main; main()")
+QUORUMBOOK = (sys.executable, "-c", "from quorumbook.cluster.cli.app import main; main()")
 MOST_SECONDS = 150.0
 """Three processes must first import web3, which is slow on a busy machine."""
 SETTLER = """

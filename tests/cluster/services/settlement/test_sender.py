@@ -11,10 +11,10 @@ from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
 from web3 import Web3
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.executing import execute
-from quorumbook.cluster.chain.sender import Sender, Transaction, UnknownOutcomeError
-from quorumbook.cluster.chain.steps import run
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.executing import execute
+from quorumbook.cluster.runtime.chain.sender import Sender, Transaction, UnknownOutcomeError
+from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.contracts.json_rpc import NodeError

@@ -7,18 +7,18 @@ import pytest
 from msgspec.structs import astuple
 
 from quorumbook.client.commands.depositing import Call
-from quorumbook.cluster.chain.payload import Payload, PoolBegun, write
-from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.chain.vault_chain import Header, RefusedError
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.ledger.history import settled_ledger, take_entries
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
-from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from tests.cluster.settlement.test_batch_parts import settle_part
-from tests.cluster.settlement.test_exits import USDC, Owner, account_of
-from tests.cluster.settlement.test_undo import bought, cash, take_back
+from quorumbook.cluster.runtime.chain.payload import Payload, PoolBegun, write
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.runtime.chain.vault_chain import Header, RefusedError
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.ledger.history import settled_ledger, take_entries
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault
+from tests.cluster.services.settlement.test_batch_parts import settle_part
+from tests.cluster.services.settlement.test_exits import USDC, Owner, account_of
+from tests.cluster.services.settlement.test_undo import bought, cash, take_back
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

@@ -7,20 +7,24 @@ from random import Random
 import msgspec
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.vault_chain import (
     Batch,
     ChainError,
     Depth,
     GasTooExpensiveError,
     Progress,
 )
-from quorumbook.cluster.settlement.alarms import DissentAlarm, ForeignBatchAlarm, OtherBatchAlarm
-from quorumbook.cluster.settlement.ledger.saved_ledger import load, save
-from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
-from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.services.settlement.alarms import (
+    DissentAlarm,
+    ForeignBatchAlarm,
+    OtherBatchAlarm,
+)
+from quorumbook.cluster.services.settlement.ledger.saved_ledger import load, save
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault, reconcile_venue
+from quorumbook.cluster.services.settlement.settler.batch_verifier import BatchVerifier
+from quorumbook.cluster.services.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
 pytestmark = pytest.mark.integration

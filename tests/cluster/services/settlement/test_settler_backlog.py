@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import ChainError, Header, VaultSettings
-from quorumbook.cluster.settlement.settler.batch_submitter import BatchSubmitter
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError, Header, VaultSettings
+from quorumbook.cluster.services.settlement.settler.batch_submitter import BatchSubmitter
 from tests.benchmarks.settler_pace import default_world
 from tests.support.reference_model.settlement import SettlementWorld
 

@@ -6,9 +6,9 @@ from http.client import HTTPConnection
 import pytest
 from prometheus_client import CollectorRegistry
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.service.health import serve
-from quorumbook.cluster.settlement.settler.metrics import PREFIX, GasPrice, SettlerMetrics
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.cluster.services.settlement.settler.metrics import PREFIX, GasPrice, SettlerMetrics
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 

@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from quorumbook.cluster.deploy.settler_nodes import follow_nodes
-from quorumbook.cluster.local.deployment import Plan, create_deployment
+from quorumbook.cluster.operations.deploy.settler_nodes import follow_nodes
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 
 
 def test_settler_of_a_node_that_a_restored_cluster_lacks_gets_the_free_node(tmp_path: Path) -> None:

@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.settlement.alarms import BatchRefusedAlarm
-from quorumbook.cluster.settlement.settler.batch_verifier import BatchVerifier
+from quorumbook.cluster.services.settlement.alarms import BatchRefusedAlarm
+from quorumbook.cluster.services.settlement.settler.batch_verifier import BatchVerifier
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
 pytestmark = pytest.mark.integration

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 from tests.support.reference_model.settlement import SettlementWorld, begun_world
 
 pytestmark = pytest.mark.integration

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
-from quorumbook.cluster.settlement.settler import settler as settler_module
-from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
-from quorumbook.cluster.settlement.settler.settler import PollIntervals
-from quorumbook.cluster.settlement.signers.key_signers import open_signer
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault, reconcile_venue
+from quorumbook.cluster.services.settlement.settler import settler as settler_module
+from quorumbook.cluster.services.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.services.settlement.settler.settler import PollIntervals
+from quorumbook.cluster.services.settlement.signers.key_signers import open_signer
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_rpc_nodes import FaultyNode, chain_through
+from tests.cluster.services.settlement.test_rpc_nodes import FaultyNode, chain_through
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.plain_settler import plain_settler

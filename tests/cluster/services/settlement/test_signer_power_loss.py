@@ -7,8 +7,8 @@ import pytest
 
 from quorumbook.chaos.disks.ext4_disk import Ext4Disk, missing_for_ext4_disk
 from quorumbook.chaos.disks.workplace import workplace
-from quorumbook.cluster.settlement.signers.key_signers import make_key
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.services.settlement.signers.key_signers import make_key
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from tests.support.settlement.signer_process import FIRST, batch_after, connect, sign, started
 
 pytestmark = [

@@ -14,12 +14,16 @@ import msgspec
 import pytest
 from eth_keyfile.keyfile import create_keyfile_json
 
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.settlement.signers.key_signers import KeySigner, make_key, open_signer
-from quorumbook.cluster.settlement.signers.remote_signer import Request
-from quorumbook.cluster.settlement.signers.signatures import signer
-from quorumbook.cluster.settlement.signers.signer_server import SignedBatches, SignerServer
-from quorumbook.cluster.settlement.signers.signers import SignerError
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.services.settlement.signers.key_signers import (
+    KeySigner,
+    make_key,
+    open_signer,
+)
+from quorumbook.cluster.services.settlement.signers.remote_signer import Request
+from quorumbook.cluster.services.settlement.signers.signatures import signer
+from quorumbook.cluster.services.settlement.signers.signer_server import SignedBatches, SignerServer
+from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from tests.support.node.small_disk import small_disk  # noqa: F401 - a fixture
 from tests.support.settlement.signer_process import (
     FIRST,

@@ -10,19 +10,19 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.procedures import rotation
-from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
-from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.services.settlement.procedures import rotation
+from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
+from quorumbook.cluster.services.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
-from tests.cluster.settlement.test_guardian import rob
-from tests.cluster.settlement.test_key_rotation import Operators
-from tests.cluster.settlement.test_undo import ALICE, BOB, GUARDIAN, THIEF, cash
-from tests.cluster.settlement.test_vault_version_2 import balance
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from tests.cluster.services.settlement.test_guardian import rob
+from tests.cluster.services.settlement.test_key_rotation import Operators
+from tests.cluster.services.settlement.test_undo import ALICE, BOB, GUARDIAN, THIEF, cash
+from tests.cluster.services.settlement.test_vault_version_2 import balance
 from tests.support.paths import ROOT
 from tests.support.settlement.development_chain import Development
 

@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.alarms import UnannouncedKeysAlarm
-from quorumbook.cluster.settlement.settler.metrics import SettlerMetrics
-from quorumbook.cluster.settlement.settler.rotation_watcher import RotationWatcher
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.alarms import UnannouncedKeysAlarm
+from quorumbook.cluster.services.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.services.settlement.settler.rotation_watcher import RotationWatcher
 from quorumbook.config import load_settler
-from tests.cluster.settlement.test_exits import Owner, settle
-from tests.cluster.settlement.test_key_rotation import GUARDIAN, Operators
-from tests.cluster.settlement.test_settlers_on_chain import DEADLINE_S, PACE
+from tests.cluster.services.settlement.test_exits import Owner, settle
+from tests.cluster.services.settlement.test_key_rotation import GUARDIAN, Operators
+from tests.cluster.services.settlement.test_settlers_on_chain import DEADLINE_S, PACE
 from tests.support.reference_model.settlement import ModelExchange, ModelVenue
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.plain_settler import plain_settler

@@ -8,18 +8,18 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.loss_sharing import share
-from quorumbook.cluster.settlement.old_vaults import undoing
-from quorumbook.cluster.settlement.old_vaults.restoring import Restoration
-from quorumbook.cluster.settlement.procedures.multisig_message import MessageFileError
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.services.settlement.ledger.loss_sharing import share
+from quorumbook.cluster.services.settlement.old_vaults import undoing
+from quorumbook.cluster.services.settlement.old_vaults.restoring import Restoration
+from quorumbook.cluster.services.settlement.procedures.multisig_message import MessageFileError
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
-from tests.cluster.settlement.test_guardian import rob
-from tests.cluster.settlement.test_vault_version_2 import balance, signed
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from tests.cluster.services.settlement.test_guardian import rob
+from tests.cluster.services.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -16,12 +16,12 @@ from quorumbook.cluster.chain.payload import (
     PoolMoved,
     read,
 )
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.settlement.ledger.ledger import Ledger, Totals
-from quorumbook.cluster.settlement.ledger.vault_balances import CASH
-from quorumbook.cluster.settlement.old_vaults import restore_order, undoing
-from quorumbook.cluster.settlement.old_vaults.batch_parts import growth
-from quorumbook.cluster.settlement.old_vaults.restoring import Restoration
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger, Totals
+from quorumbook.cluster.services.settlement.ledger.vault_balances import CASH
+from quorumbook.cluster.services.settlement.old_vaults import restore_order, undoing
+from quorumbook.cluster.services.settlement.old_vaults.batch_parts import growth
+from quorumbook.cluster.services.settlement.old_vaults.restoring import Restoration
 
 USDC = 1_000_000
 FEES, ALICE, BOB, THIEF = ACCOUNTS = (1, 2, 3, 4)

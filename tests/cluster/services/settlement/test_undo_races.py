@@ -5,15 +5,22 @@ from pathlib import Path
 import pytest
 from msgspec.structs import astuple
 
-from quorumbook.cluster.chain.payload import Payload, PoolBegun, write
-from quorumbook.cluster.chain.vault_wallet import VaultWallet, opened
-from quorumbook.cluster.settlement.procedures import undoing
-from quorumbook.cluster.settlement.reconciling import reconcile_vault
-from tests.cluster.settlement.test_batch_parts import settle_part
-from tests.cluster.settlement.test_exits import USDC, Owner, account_of, settle
-from tests.cluster.settlement.test_guardian import rob
-from tests.cluster.settlement.test_undo import ALICE, GUARDIAN, THIEF, bought, cash, take_back
-from tests.cluster.settlement.test_vault_version_2 import signed
+from quorumbook.cluster.runtime.chain.payload import Payload, PoolBegun, write
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet, opened
+from quorumbook.cluster.services.settlement.procedures import undoing
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault
+from tests.cluster.services.settlement.test_batch_parts import settle_part
+from tests.cluster.services.settlement.test_exits import USDC, Owner, account_of, settle
+from tests.cluster.services.settlement.test_guardian import rob
+from tests.cluster.services.settlement.test_undo import (
+    ALICE,
+    GUARDIAN,
+    THIEF,
+    bought,
+    cash,
+    take_back,
+)
+from tests.cluster.services.settlement.test_vault_version_2 import signed
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

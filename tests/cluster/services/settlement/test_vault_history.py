@@ -9,10 +9,10 @@ from typing import Any, Final
 import pytest
 from eth_abi.abi import encode
 
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, ChainError, Entry
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.web3_chain import Settings, Web3Chain
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, ChainError, Entry
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.web3_chain import Settings, Web3Chain
 from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
 
 pytestmark = pytest.mark.integration

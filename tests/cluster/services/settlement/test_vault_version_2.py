@@ -8,18 +8,18 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import vault_reader, wallet
-from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_chain import RefusedError
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.chain import vault_reader, wallet
+from quorumbook.cluster.runtime.chain.deployment import deploy_vault
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement import test_guardian
-from tests.cluster.settlement import test_settlers_on_chain as test_settlers
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of, settle
-from tests.cluster.settlement.test_key_rotation import Operators
+from tests.cluster.services.settlement import test_guardian
+from tests.cluster.services.settlement import test_settlers_on_chain as test_settlers
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of, settle
+from tests.cluster.services.settlement.test_key_rotation import Operators
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.slow

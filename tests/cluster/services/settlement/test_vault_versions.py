@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from quorumbook.cluster.chain.vault_versions import contract_of
+from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 from quorumbook.contracts import artefacts
 
 _ARTEFACTS = {1: "Vault", 2: "VaultV2", 3: "VaultV3"}

@@ -10,13 +10,13 @@ from eth_account.messages import encode_typed_data
 from hexbytes import HexBytes
 from web3 import Web3
 
-from quorumbook.cluster.chain import event_search
-from quorumbook.cluster.chain.http_provider import HttpProvider
-from quorumbook.cluster.chain.payload import Payload, write
-from quorumbook.cluster.chain.rpc_nodes import BadNodeError
-from quorumbook.cluster.chain.sender import InsufficientGasFundsError
-from quorumbook.cluster.chain.typed_data import batch_digest, domain_separator
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain import event_search
+from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
+from quorumbook.cluster.runtime.chain.payload import Payload, write
+from quorumbook.cluster.runtime.chain.rpc_nodes import BadNodeError
+from quorumbook.cluster.runtime.chain.sender import InsufficientGasFundsError
+from quorumbook.cluster.runtime.chain.typed_data import batch_digest, domain_separator
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     EXIT_REQUESTED,
     KEY_BOUND,
@@ -25,10 +25,10 @@ from quorumbook.cluster.chain.vault_chain import (
     Header,
     RefusedError,
 )
-from quorumbook.cluster.chain.vault_history import VaultHistory
-from quorumbook.cluster.chain.vault_interface import vault_interface
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.signers.signers import Vault
+from quorumbook.cluster.runtime.chain.vault_history import VaultHistory
+from quorumbook.cluster.runtime.chain.vault_interface import vault_interface
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.signers.signers import Vault
 from tests.support.settlement.development_chain import Development
 
 pytestmark = pytest.mark.integration

@@ -13,10 +13,10 @@ from typing import Final
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.settlement.bound_vault import deposit
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.settlement.bound_vault import deposit
 from tests.support.exchanges import running_exchange
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -8,16 +8,16 @@ from typing import Final
 import msgspec
 import pytest
 
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.chain.relaying import Authorization
-from quorumbook.cluster.web import app
-from quorumbook.cluster.web.forkast import routes as forkast
-from quorumbook.cluster.web.polymarket import data_routes
-from quorumbook.cluster.web.polymarket import routes as polymarket
-from quorumbook.cluster.web.serving.operations import Access, Weight
-from tests.cluster.web import test_forkast, test_polymarket_api
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_approvals import agent_of, order
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.runtime.chain.relaying import Authorization
+from quorumbook.cluster.services.web import app
+from quorumbook.cluster.services.web.adapters.forkast import routes as forkast
+from quorumbook.cluster.services.web.adapters.polymarket import data_routes
+from quorumbook.cluster.services.web.adapters.polymarket import routes as polymarket
+from quorumbook.cluster.services.web.serving.operations import Access, Weight
+from tests.cluster.services.web import test_forkast, test_polymarket_api
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_approvals import agent_of, order
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet, approve
 from tests.support.web.restricted import TERMS, Proxied, Restricted, restricted_web

@@ -9,8 +9,8 @@ import msgspec
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.event_header import Header
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.views.account_event_types import ACCOUNT_EVENTS
-from quorumbook.cluster.web.views.account_events import OrderState, describe
+from quorumbook.cluster.services.web.views.account_event_types import ACCOUNT_EVENTS
+from quorumbook.cluster.services.web.views.account_events import OrderState, describe
 
 
 def ones(kind: Any) -> Any:

@@ -14,8 +14,8 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.answers import utc
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.valuation import lots_of, value_of
-from quorumbook.cluster.web.venue.account_worth import KEPT_SECONDS, KeptPrices
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.venue.account_worth import KEPT_SECONDS, KeptPrices
+from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve

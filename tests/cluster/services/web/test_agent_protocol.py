@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from quorumbook.client.agent.request_limits import BODY_BYTES_MAX, OF_KEY_MAX, RequestLimits
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import http_server, in_process
 from tests.support.web.browser import Browser, approve
 from tests.support.web.web_process import new_program

@@ -16,7 +16,7 @@ from mcp_types import ElicitResult
 
 from quorumbook.client.agent import trading
 from quorumbook.client.agent.start import KEY_VARIABLE
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import (
     Conversation,
     http_server,

@@ -16,12 +16,12 @@ import pytest
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import OrderFilled, Transferred
-from quorumbook.cluster.local.processes import await_leader, stop_all
-from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.runtime.local.processes import await_leader, stop_all
+from quorumbook.cluster.runtime.local.side_processes import running
 from quorumbook.node.audit.verify import replay_log
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_stolen_keys import WRITES, Victim
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_stolen_keys import WRITES, Victim
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

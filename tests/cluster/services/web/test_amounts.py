@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.web.views.amounts import AmountError, read_amount, write_amount
+from quorumbook.cluster.services.web.views.amounts import AmountError, read_amount, write_amount
 
 
 @given(st.integers(0, 10**18), st.sampled_from([2, 4, 6]))

@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from tests.cluster.services.web.conftest import Venue
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet

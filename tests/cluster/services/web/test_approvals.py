@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.login.refusals import KEPT
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.login.refusals import KEPT
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet, approve
 from tests.support.web.web_process import new_program, program, revoke_itself

@@ -8,11 +8,11 @@ from typing import Any, cast
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.deploy.web import prepare_web, start_web
-from quorumbook.cluster.load.benchmark import temporary_cluster
-from quorumbook.cluster.web.venue.market_lists import UNUSED_SECONDS
-from quorumbook.cluster.web.venue.markets import Markets
-from quorumbook.cluster.web.venue.past import Past
+from quorumbook.cluster.demo.load.benchmark import temporary_cluster
+from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
+from quorumbook.cluster.services.web.venue.market_lists import UNUSED_SECONDS
+from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.protocol import messages
 from tests.support.node.gateway_node import with_single_node

@@ -8,13 +8,13 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
-from quorumbook.cluster.chain import wallet as chain
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_operator_page import type_in
-from tests.cluster.web.test_page import WIDTHS, Visitor, chromium
+from quorumbook.cluster.runtime.chain import wallet as chain
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_operator_page import type_in
+from tests.cluster.services.web.test_page import WIDTHS, Visitor, chromium
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet, approve

@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.web.http.problems import refused
-from quorumbook.cluster.web.stream import watched
-from quorumbook.cluster.web.stream.batches import Batches, Name
-from quorumbook.cluster.web.venue.market_feed import Change
-from quorumbook.cluster.web.views.market_views import Book
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_streams import order, stream
+from quorumbook.cluster.services.web.http.problems import refused
+from quorumbook.cluster.services.web.stream import watched
+from quorumbook.cluster.services.web.stream.batches import Batches, Name
+from quorumbook.cluster.services.web.venue.market_feed import Change
+from quorumbook.cluster.services.web.views.market_views import Book
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_streams import order, stream
 from tests.support.web.event_loop import in_event_loop
 
 BOOK: frozenset[Name] = frozenset({("book", 1)})

@@ -13,13 +13,13 @@ from hypothesis import strategies as st
 from quorumbook.client import QueryRefusedError
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.venue.live_orders import newest_live_orders
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts, map_in_parts
-from quorumbook.cluster.web.http.json_input import CONTAINERS_MAX, DEPTH_MAX, JsonDecoder
-from quorumbook.cluster.web.http.shared_answers import Content
+from quorumbook.cluster.runtime.venue.live_orders import newest_live_orders
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, map_in_parts
+from quorumbook.cluster.services.web.http.json_input import CONTAINERS_MAX, DEPTH_MAX, JsonDecoder
+from quorumbook.cluster.services.web.http.shared_answers import Content
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.refusals import Refusal
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop
 

@@ -16,11 +16,11 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.serving.shared_endpoint import SHARED_PATHS, is_shared
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import PATIENCE_MS, chromium, offer
-from tests.cluster.web.test_page_events import Match
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.serving.shared_endpoint import SHARED_PATHS, is_shared
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import PATIENCE_MS, chromium, offer
+from tests.cluster.services.web.test_page_events import Match
 from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until

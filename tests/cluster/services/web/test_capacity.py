@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.stream.connection import CHANNELS_MAX
-from quorumbook.cluster.web.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.services.web.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
 from tests.benchmarks.web_capacity import ACCOUNTS, BOOKS, measure
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
-from tests.cluster.web.test_idempotency import through
-from tests.cluster.web.test_streams import order, stream
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
+from tests.cluster.services.web.test_idempotency import through
+from tests.cluster.services.web.test_streams import order, stream
 
 pytestmark = pytest.mark.slow
 

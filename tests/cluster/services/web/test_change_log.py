@@ -14,14 +14,14 @@ import pytest
 
 from quorumbook.client.history import sqlite
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import change_log
-from quorumbook.cluster.catalogue.store import LIMITS, Store, now_ms
-from quorumbook.cluster.catalogue.tables import Kind, Subjects, write_entry
-from quorumbook.cluster.web.catalogue import Catalogue
-from quorumbook.cluster.web.login import permissions
-from quorumbook.cluster.web.login.local_copy import LocalCopy
-from quorumbook.cluster.web.login.permissions import Permissions
-from quorumbook.cluster.web.login.tables import KEYS, LOGIN_SECONDS, LOGINS, ApiKey, Login
+from quorumbook.cluster.runtime.catalogue import change_log
+from quorumbook.cluster.runtime.catalogue.store import LIMITS, Store, now_ms
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, write_entry
+from quorumbook.cluster.services.web.catalogue import Catalogue
+from quorumbook.cluster.services.web.login import permissions
+from quorumbook.cluster.services.web.login.local_copy import LocalCopy
+from quorumbook.cluster.services.web.login.permissions import Permissions
+from quorumbook.cluster.services.web.login.tables import KEYS, LOGIN_SECONDS, LOGINS, ApiKey, Login
 from tests.support.history.postgresql_server import PostgresqlServer
 
 ON_SERVER = pytest.param("postgresql", marks=[pytest.mark.integration, pytest.mark.slow])

@@ -8,13 +8,13 @@ import pytest
 from eth_abi.abi import encode
 from eth_account import Account
 
-from quorumbook.cluster.settlement.bound_vault import bound_vault, deposit
-from quorumbook.cluster.web.settings import ChainSettings
-from quorumbook.cluster.web.venue.chain import Chain
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
+from quorumbook.cluster.services.web.settings import ChainSettings
+from quorumbook.cluster.services.web.venue.chain import Chain
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet
 

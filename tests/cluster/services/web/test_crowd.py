@@ -13,8 +13,8 @@ import pytest
 import uvloop
 
 from tests.benchmarks.final.night import open_event, resolve
-from tests.cluster.web.test_polymarket_api import Program, tokens
-from tests.cluster.web.test_streams import Stream, order, stream
+from tests.cluster.services.web.test_polymarket_api import Program, tokens
+from tests.cluster.services.web.test_streams import Stream, order, stream
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.waiting import wait_until

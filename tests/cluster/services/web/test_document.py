@@ -13,9 +13,9 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.reference import make_page
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.reference import make_page
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 
 pytestmark = pytest.mark.integration

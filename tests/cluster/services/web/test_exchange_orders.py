@@ -2,7 +2,11 @@
 
 from eth_account import Account
 
-from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain, signer_of
+from quorumbook.cluster.services.web.login.exchange_orders import (
+    ExchangeOrder,
+    OrderDomain,
+    signer_of,
+)
 
 _TYPES = {
     "Order": [

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_http_protocol import TIME, connected, order_of
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_http_protocol import TIME, connected, order_of
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import OtherWeb, fast_requests, new_program, status_of

@@ -3,8 +3,8 @@
 import msgspec
 import pytest
 
-from quorumbook.cluster.catalogue.questions import NewQuestion
-from quorumbook.cluster.web.http.field_errors import invalid_field
+from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
+from quorumbook.cluster.services.web.http.field_errors import invalid_field
 
 
 @pytest.mark.parametrize(

@@ -10,10 +10,10 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
-from quorumbook.cluster.web.login.tables import LOGINS, remove_old_logins
-from quorumbook.cluster.web.settings import WebSettings
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.services.web.login.tables import LOGINS, remove_old_logins
+from quorumbook.cluster.services.web.settings import WebSettings
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet
 

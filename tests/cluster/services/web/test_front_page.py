@@ -13,11 +13,11 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.tables import Kind, write_entry
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import Match, operate
+from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import Match, operate
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration

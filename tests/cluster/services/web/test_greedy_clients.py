@@ -14,12 +14,12 @@ from typing import Any
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue import key_wallets
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.web.fairness.connections import PROTECTED
-from quorumbook.cluster.web.login.wallet_kinds import EMPTY_KEPT_MS, forget_empty_wallets
-from quorumbook.cluster.web.settings import load_settings
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.runtime.catalogue import key_wallets
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.web.fairness.connections import PROTECTED
+from quorumbook.cluster.services.web.login.wallet_kinds import EMPTY_KEPT_MS, forget_empty_wallets
+from quorumbook.cluster.services.web.settings import load_settings
+from tests.cluster.services.web.conftest import Venue
 from tests.support.suspending import suspended
 from tests.support.waiting import eventually
 from tests.support.web.browser import Answer, Browser, Wallet

@@ -10,14 +10,14 @@ from psycopg.errors import QueryCanceled
 
 from quorumbook import Client, SyncClient
 from quorumbook.client.history.database import DatabaseUnavailableError
-from quorumbook.cluster.web.fairness import metering
-from quorumbook.cluster.web.fairness.metering import Meter
-from quorumbook.cluster.web.fairness.shares import Shares
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.settings import RateSettings
-from quorumbook.cluster.web.venue.history_threads import HistoryThreads
-from quorumbook.cluster.web.venue.past import WAIT_SECONDS
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.fairness import metering
+from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.shares import Shares
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.settings import RateSettings
+from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads
+from quorumbook.cluster.services.web.venue.past import WAIT_SECONDS
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop

@@ -12,11 +12,11 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorumbook.cluster.web.serving.http_protocol import HEAD_BYTES_MAX
-from quorumbook.cluster.web.serving.open_files import RESERVED
-from quorumbook.cluster.web.serving.request_input import ESCAPES_MAX
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
+from quorumbook.cluster.services.web.serving.http_protocol import HEAD_BYTES_MAX
+from quorumbook.cluster.services.web.serving.open_files import RESERVED
+from quorumbook.cluster.services.web.serving.request_input import ESCAPES_MAX
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.integration

@@ -15,11 +15,11 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.web.requests import ApiKey, signed_headers
 from quorumbook.client.web.web_client import Quote
-from quorumbook.cluster.web.http.problems import Problem, refused
-from quorumbook.cluster.web.retries.answers import WINDOW_SECONDS, Idempotency
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
-from tests.cluster.web.test_forkast import Program
+from quorumbook.cluster.services.web.http.problems import Problem, refused
+from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS, Idempotency
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
+from tests.cluster.services.web.test_forkast import Program
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, SignedRequest
 

@@ -4,8 +4,12 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.web.event_index import KEPT_SECONDS
-from quorumbook.cluster.web.kept_lists import LISTS_KEPT, MARKETS_LISTED_EACH_TIME, KeptLists
+from quorumbook.cluster.services.web.event_index import KEPT_SECONDS
+from quorumbook.cluster.services.web.kept_lists import (
+    LISTS_KEPT,
+    MARKETS_LISTED_EACH_TIME,
+    KeptLists,
+)
 from tests.support.web.event_loop import in_event_loop
 
 

@@ -10,17 +10,23 @@ import pytest
 
 from tests.support.backtracking import why_slow
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[4]
 EXPOSED = (
-    *("cluster/web", "cluster/catalogue", "cluster/moderation", "cluster/venue", "cluster/output"),
+    *(
+        "cluster/services/web",
+        "cluster/runtime/catalogue",
+        "cluster/services/play/moderation",
+        "cluster/runtime/venue",
+        "cluster/runtime/output",
+    ),
     *("client", "node/gateway", "node/membership", "node/telemetry", "contracts/addresses.py"),
 )
 """The code that requests reach. Other programs read what operators write or choose as a source."""
 OF_OPERATORS = {
-    "cluster/web/admission/block_list.py",
-    "cluster/web/node_addresses.py",
-    "cluster/web/site/settings.py",
-    "cluster/web/routes/operator_findings.py",
+    "cluster/services/web/admission/block_list.py",
+    "cluster/services/web/node_addresses.py",
+    "cluster/services/web/site/settings.py",
+    "cluster/services/web/routes/operator_findings.py",
 }
 """Their patterns read only the operator's own files, and the metrics of the operator's programs."""
 METHODS = ("fullmatch", "match", "search", "sub", "subn", "split", "findall", "finditer")

@@ -6,13 +6,19 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.relaying import EXPIRED, Obstacle, Progress, Terms, usdc_interface
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.wallet import send
-from quorumbook.cluster.settlement.bound_vault import bound_vault
-from quorumbook.cluster.settlement.claimer.relayer import _read_token
+from quorumbook.cluster.runtime.chain.relaying import (
+    EXPIRED,
+    Obstacle,
+    Progress,
+    Terms,
+    usdc_interface,
+)
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.wallet import send
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.cluster.services.settlement.claimer.relayer import _read_token
 from quorumbook.contracts import deploy
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.settlement.rpc_provider import CannedResponse, Provider
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import OtherWeb, at

@@ -7,12 +7,12 @@ from typing import Any
 import pytest
 from websockets.sync.client import connect
 
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.web.kept_lists import MARKETS_LISTED_EACH_TIME
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.web.kept_lists import MARKETS_LISTED_EACH_TIME
 from quorumbook.node.domain import commands
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowd.filling import send
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

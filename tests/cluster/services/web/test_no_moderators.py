@@ -8,12 +8,16 @@ import pytest
 
 from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, add_request, waiting_requests
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.granter import Granter, GranterStatus
-from quorumbook.cluster.output.failure import DeploymentError
-from tests.cluster.moderation.test_questions import statuses_of_all_operations
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.runtime.catalogue.moderation_tables import (
+    FOUNDER,
+    add_request,
+    waiting_requests,
+)
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.play.granter import Granter, GranterStatus
+from tests.cluster.services.play.moderation.test_questions import statuses_of_all_operations
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 
 pytestmark = pytest.mark.integration

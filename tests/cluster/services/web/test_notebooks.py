@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from quorumbook import Client, Intent, Quote, SyncClient, SyncWebClient, TimeInForce, table_rows
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.web_process import new_program
 

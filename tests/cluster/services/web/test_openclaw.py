@@ -12,9 +12,9 @@ import pytest
 from click.testing import CliRunner
 
 from quorumbook.client.agent.entries import instructions, mcp_servers
-from quorumbook.cluster.app import app
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.parlays.conftest import running_bookmaker
+from quorumbook.cluster.cli.app import app
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.parlays.conftest import running_bookmaker
 from tests.support.agents.openclaw import VERSION, OpenClaw, Script, install, scripted_model
 from tests.support.paths import ROOT
 from tests.support.web.browser import approve

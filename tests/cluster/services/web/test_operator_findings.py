@@ -4,10 +4,13 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.service.probe import NO_CHAIN_YET
-from quorumbook.cluster.web.routes.operator_findings import batch_findings, settler_findings
+from quorumbook.cluster.runtime.service.probe import NO_CHAIN_YET
+from quorumbook.cluster.services.web.routes.operator_findings import (
+    batch_findings,
+    settler_findings,
+)
 from quorumbook.config import Endpoint
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web_server import Act, answers, sends, web_server

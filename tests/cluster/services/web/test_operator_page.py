@@ -8,8 +8,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import WIDTHS, Visitor, chromium
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import WIDTHS, Visitor, chromium
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.local.side_processes import running
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.runtime.local.side_processes import running
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.venue_kinds import on_trial

@@ -16,10 +16,10 @@ from quorumbook.client.event_types.private_events import (
     OrderRested,
 )
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.venue.order_states import states_of
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, channel
-from tests.cluster.web.test_streams import Stream, order, stream
+from quorumbook.cluster.services.web.venue.order_states import states_of
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, channel
+from tests.cluster.services.web.test_streams import Stream, order, stream
 from tests.support.web.browser import Browser
 from tests.support.web.venue_kinds import on_trial
 

@@ -6,15 +6,19 @@ from typing import Any
 import pytest
 from eth_typing import HexStr
 
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.settlement.bound_vault import await_settled, bound_vault
-from quorumbook.cluster.web.tracing import ACCOUNT_TRACES_A_SECOND, RequestSpan, RequestTracer
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
+from quorumbook.cluster.services.web.tracing import (
+    ACCOUNT_TRACES_A_SECOND,
+    RequestSpan,
+    RequestTracer,
+)
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 from quorumbook.contracts import deploy
-from tests.cluster.monitoring.test_dashboards import queries
-from tests.cluster.web.conftest import SharedVenue
-from tests.cluster.web.test_order_lookups import buy
+from tests.cluster.operations.monitoring.test_dashboards import queries
+from tests.cluster.services.web.conftest import SharedVenue
+from tests.cluster.services.web.test_order_lookups import buy
 from tests.support.exchanges import running_exchange
 from tests.support.monitoring.exposition import parse, unmatched
 from tests.support.node.trace_receiver import ReceivedSpan, TraceReceiver, trace_receiver

@@ -8,12 +8,12 @@ from typing import NamedTuple
 
 import pytest
 
-from quorumbook.cluster.local.deployment import Deployment
-from quorumbook.cluster.local.processes import await_leader, signal_node
-from quorumbook.cluster.web.stream.trading import IN_FLIGHT_MAX
-from tests.cluster.web.test_fast_path import signed
-from tests.cluster.web.test_http_protocol import connected
-from tests.cluster.web.test_stream_orders import open_ids
+from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.runtime.local.processes import await_leader, signal_node
+from quorumbook.cluster.services.web.stream.trading import IN_FLIGHT_MAX
+from tests.cluster.services.web.test_fast_path import signed
+from tests.cluster.services.web.test_http_protocol import connected
+from tests.cluster.services.web.test_stream_orders import open_ids
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

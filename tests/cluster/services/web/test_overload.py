@@ -11,12 +11,12 @@ import msgspec
 import pytest
 
 from quorumbook.client.web.requests import WebApi
-from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.read_queue import ReadQueue
-from quorumbook.cluster.web.pages import Pages
-from quorumbook.cluster.web.server import PAGES
-from quorumbook.cluster.web.site.settings import SiteSettings
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.http.callers import Access, Caller
+from quorumbook.cluster.services.web.http.read_queue import ReadQueue
+from quorumbook.cluster.services.web.pages import Pages
+from quorumbook.cluster.services.web.server import PAGES
+from quorumbook.cluster.services.web.site.settings import SiteSettings
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop
 from tests.support.web.flood import flood

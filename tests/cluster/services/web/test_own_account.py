@@ -10,14 +10,14 @@ from playwright.sync_api import expect
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.store import now_ms
-from quorumbook.cluster.web.members.links import add_link
-from tests.cluster.play.test_exchange import new_wallet
-from tests.cluster.play.test_members import use
-from tests.cluster.web import test_forkast, test_polymarket_api
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_approvals import agent_of, order
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from quorumbook.cluster.runtime.catalogue.store import now_ms
+from quorumbook.cluster.services.web.members.links import add_link
+from tests.cluster.services.play.test_exchange import new_wallet
+from tests.cluster.services.play.test_members import use
+from tests.cluster.services.web import test_forkast, test_polymarket_api
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_approvals import agent_of, order
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.order_stream import order_stream

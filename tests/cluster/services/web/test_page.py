@@ -10,8 +10,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect, sync_playwright
 
-from quorumbook.cluster.web.http.read_queue import ReadQueue
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.http.read_queue import ReadQueue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet
 from tests.support.web.chromium import FLAGS

@@ -14,9 +14,9 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, expect
 
 from quorumbook.client.agent.entries import instructions, mcp_servers
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, offer, visitor
-from tests.cluster.web.test_page_wallets import SIGN, connect
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, offer, visitor
+from tests.cluster.services.web.test_page_wallets import SIGN, connect
 from tests.support.agents.conversation import over_stdio
 from tests.support.waiting import wait_until
 from tests.support.web.restricted import restricted_web

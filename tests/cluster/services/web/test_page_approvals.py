@@ -9,9 +9,9 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import RECORD_TEXTS, Visitor, chromium, offer
-from tests.cluster.web.test_page_wallets import SIGN, connect
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import RECORD_TEXTS, Visitor, chromium, offer
+from tests.cluster.services.web.test_page_wallets import SIGN, connect
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 

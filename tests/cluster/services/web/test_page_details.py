@@ -10,17 +10,17 @@ import pytest
 from playwright.sync_api import expect
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.tables import Kind, write_entry
-from quorumbook.cluster.load.example_exchange import void_event
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
+from quorumbook.cluster.demo.load.example_exchange import void_event
+from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
-from tests.cluster.web.test_front_page import open_period, resolve_yes
-from tests.cluster.web.test_operator_page import type_in
-from tests.cluster.web.test_page import Visitor, chromium, visitor
-from tests.cluster.web.test_page_events import Match, operate
-from tests.cluster.web.test_titles import shown
+from tests.cluster.services.web.test_front_page import open_period, resolve_yes
+from tests.cluster.services.web.test_operator_page import type_in
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
+from tests.cluster.services.web.test_page_events import Match, operate
+from tests.cluster.services.web.test_titles import shown
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

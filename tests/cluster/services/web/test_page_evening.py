@@ -8,12 +8,12 @@ from typing import Final
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from quorumbook.cluster.web.server import PAGES
-from tests.cluster.web.parlays.conftest import Bookmaker, running_bookmaker
-from tests.cluster.web.parlays.test_page import phone_of
-from tests.cluster.web.test_page import PATIENCE_MS, chromium
-from tests.cluster.web.test_page_journeys import SIGN, Open, give, inspect, open_phone, tap
-from tests.cluster.web.test_page_without_eth import USDC
+from quorumbook.cluster.services.web.server import PAGES
+from tests.cluster.services.web.parlays.conftest import Bookmaker, running_bookmaker
+from tests.cluster.services.web.parlays.test_page import phone_of
+from tests.cluster.services.web.test_page import PATIENCE_MS, chromium
+from tests.cluster.services.web.test_page_journeys import SIGN, Open, give, inspect, open_phone, tap
+from tests.cluster.services.web.test_page_without_eth import USDC
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

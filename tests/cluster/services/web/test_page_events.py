@@ -12,9 +12,9 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.history import History
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_operator_page import type_in
-from tests.cluster.web.test_page import Visitor, chromium, offer, visitor
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_operator_page import type_in
+from tests.cluster.services.web.test_page import Visitor, chromium, offer, visitor
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration

@@ -9,15 +9,15 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.live_prices import LivePrice, write_live_price
-from quorumbook.cluster.markets.texts import CatalogueAccess
+from quorumbook.cluster.runtime.catalogue.live_prices import LivePrice, write_live_price
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.limits import Limit
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_front_page import HOUR_NS, open_period
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import operate
-from tests.cluster.web.test_page_on_a_phone import buy, open_ticket, venue
-from tests.cluster.web.test_page_trading import assert_accessible, new_market, phone
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_front_page import HOUR_NS, open_period
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import operate
+from tests.cluster.services.web.test_page_on_a_phone import buy, open_ticket, venue
+from tests.cluster.services.web.test_page_trading import assert_accessible, new_market, phone
 from tests.support.waiting import wait_until
 
 __all__ = ["chromium", "phone", "venue"]

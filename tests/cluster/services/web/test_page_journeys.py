@@ -14,9 +14,9 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, expect
 
-from quorumbook.cluster.web.server import PAGES
-from tests.cluster.web.test_page import PATIENCE_MS, chromium
-from tests.cluster.web.test_page_without_eth import USDC, save_words
+from quorumbook.cluster.services.web.server import PAGES
+from tests.cluster.services.web.test_page import PATIENCE_MS, chromium
+from tests.cluster.services.web.test_page_without_eth import USDC, save_words
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.web.passkeys import Authenticator

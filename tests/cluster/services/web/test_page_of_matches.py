@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from quorumbook.cluster.web.processes import find_web
-from tests.cluster.markets.matches.test_weekend import providing
-from tests.cluster.markets.test_up_markets import started
+from quorumbook.cluster.services.web.processes import find_web
+from tests.cluster.services.markets.sports.test_weekend import providing
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, settings
 from tests.support.web.chromium import FLAGS
 

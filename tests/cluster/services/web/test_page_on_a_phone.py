@@ -9,12 +9,12 @@ from typing import Final
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from quorumbook.cluster.deploy.kinds import Kind
-from tests.cluster.web.conftest import Venue, Venues
-from tests.cluster.web.test_front_page import open_period
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import operate
-from tests.cluster.web.test_page_trading import assert_accessible, new_market, phone
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from tests.cluster.services.web.conftest import Venue, Venues
+from tests.cluster.services.web.test_front_page import open_period
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import operate
+from tests.cluster.services.web.test_page_trading import assert_accessible, new_market, phone
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 

@@ -8,10 +8,10 @@ from axe_playwright_python.sync_playwright import Axe
 from eth_account.hdaccount.mnemonic import Mnemonic
 from playwright.sync_api import Route, expect
 
-from quorumbook.cluster.settlement.bound_vault import deposit
-from quorumbook.cluster.settlement.signers.recovery_words import key_of_words
+from quorumbook.cluster.services.settlement.bound_vault import deposit
+from quorumbook.cluster.services.settlement.signers.recovery_words import key_of_words
 from quorumbook.contracts.addresses import checksummed
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Wallet
 from tests.support.web.passkeys import Authenticator, on_localhost

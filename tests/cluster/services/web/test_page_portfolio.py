@@ -9,13 +9,13 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
 from quorumbook import Client, SyncClient
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_front_page import open_period, resolve_yes
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import Match, operate
-from tests.cluster.web.test_page_journeys import inspect, tap
-from tests.cluster.web.test_page_trading import PHONE, new_market, phone
-from tests.cluster.web.test_page_under_load import log_in_twice
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_front_page import open_period, resolve_yes
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import Match, operate
+from tests.cluster.services.web.test_page_journeys import inspect, tap
+from tests.cluster.services.web.test_page_trading import PHONE, new_market, phone
+from tests.cluster.services.web.test_page_under_load import log_in_twice
 from tests.support.web.browser import Wallet
 from tests.support.web.taps import tap_three_times
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 

@@ -8,15 +8,15 @@ from typing import Any, Final
 import pytest
 from playwright.sync_api import expect
 
-from quorumbook.cluster.load.example_exchange import unlist_event, void_event
+from quorumbook.cluster.demo.load.example_exchange import unlist_event, void_event
 from quorumbook.node.domain.limits import Limit
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_operator_page import type_in
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import Match, operate
-from tests.cluster.web.test_page_on_a_phone import venue
-from tests.cluster.web.test_page_trading import assert_accessible, new_market, phone
-from tests.cluster.web.test_titles import shown
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_operator_page import type_in
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import Match, operate
+from tests.cluster.services.web.test_page_on_a_phone import venue
+from tests.cluster.services.web.test_page_trading import assert_accessible, new_market, phone
+from tests.cluster.services.web.test_titles import shown
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

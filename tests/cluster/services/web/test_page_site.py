@@ -10,10 +10,10 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect, sync_playwright
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all
-from tests.cluster.web.test_page import PATIENCE_MS
-from tests.cluster.web.test_site import SVG, write
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.processes import stop_all
+from tests.cluster.services.web.test_page import PATIENCE_MS
+from tests.cluster.services.web.test_site import SVG, write
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

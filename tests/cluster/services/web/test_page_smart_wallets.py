@@ -11,13 +11,13 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect
 
-from quorumbook.cluster.chain.vault_interface import Interface
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.deploy.kinds import Kind
-from quorumbook.cluster.deploy.settlement import ANVIL, SettlementOptions
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.settlement.bound_vault import BoundVault, bound_vault
-from tests.cluster.web.test_page import chromium
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.settlement import ANVIL, SettlementOptions
+from quorumbook.cluster.runtime.chain.vault_interface import Interface
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.services.settlement.bound_vault import BoundVault, bound_vault
+from tests.cluster.services.web.test_page import chromium
 from tests.support.exchanges import running_exchange
 from tests.support.settlement.development_chain import need_anvil
 from tests.support.terminal import Terminal

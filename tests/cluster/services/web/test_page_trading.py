@@ -13,12 +13,12 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Request, expect
 
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.catalogue.live_prices import LivePrice, write_live_price
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_front_page import open_period
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_events import COVERED, Match, operate
+from quorumbook.cluster.runtime.catalogue.live_prices import LivePrice, write_live_price
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_front_page import open_period
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_events import COVERED, Match, operate
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 

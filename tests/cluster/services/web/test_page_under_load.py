@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, expect
 
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_trading import new_market, phone
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_trading import new_market, phone
 from tests.support.web.browser import Browser
 
 __all__ = ["chromium", "phone"]

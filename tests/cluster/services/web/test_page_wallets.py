@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 from playwright.sync_api import expect
 
-from quorumbook.cluster.chain.lookups.batch_transactions import explorer_url
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from tests.cluster.web.test_order_lookups import buy
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from quorumbook.cluster.runtime.chain.lookups.batch_transactions import explorer_url
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from tests.cluster.services.web.test_order_lookups import buy
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until
 from tests.support.web import fetching_wallet
 from tests.support.web.strict_wallet import MAINNET, StrictWallet

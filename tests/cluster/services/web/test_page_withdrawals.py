@@ -6,9 +6,9 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from playwright.sync_api import Route, expect
 
-from quorumbook.cluster.local.processes import stop_all
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from quorumbook.cluster.runtime.local.processes import stop_all
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

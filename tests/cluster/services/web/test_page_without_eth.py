@@ -13,18 +13,18 @@ from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect
 from web3 import HTTPProvider, Web3
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.relaying import usdc_interface
-from quorumbook.cluster.deploy.claimer import start_claimer
-from quorumbook.cluster.deploy.programs import CLAIMER
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.local.secret_files import create
-from quorumbook.cluster.local.side_processes import found, stop_side_processes
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.operations.deploy.claimer import start_claimer
+from quorumbook.cluster.operations.deploy.programs import CLAIMER
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.relaying import usdc_interface
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.runtime.local.secret_files import create
+from quorumbook.cluster.runtime.local.side_processes import found, stop_side_processes
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.contracts.addresses import checksummed
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, offer
-from tests.cluster.web.test_page_passkeys import SIGN_UP, address_of, open_dialog
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, offer
+from tests.cluster.services.web.test_page_passkeys import SIGN_UP, address_of, open_dialog
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet, approve

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.web.pages import PAGE_NAMES, POLICY
-from quorumbook.cluster.web.settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.pages import PAGE_NAMES, POLICY
+from quorumbook.cluster.services.web.settings import WebSettings, load_settings
 from quorumbook.config import ConfigError
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until

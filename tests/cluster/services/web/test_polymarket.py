@@ -12,20 +12,20 @@ import pytest
 
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner, trade_view
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     order_text,
     read_order,
     read_token,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import KnownMarket
-from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
-from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.cluster.web.views.market_details import Details
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket
+from quorumbook.cluster.services.web.adapters.polymarket.order_terms import OrderType, read_terms
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder, check_order
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.views.market_details import Details
 from quorumbook.node.domain.terms import Intent, Liquidity, TimeInForce
 
 WALLET: Final = "0x1a642f0E3c3aF545E7AcBD38b07251B3990914F1"

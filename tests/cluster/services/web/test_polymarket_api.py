@@ -13,13 +13,16 @@ import pytest
 from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.venue.roles import agree
-from quorumbook.cluster.web.login.exchange_orders import ExchangeOrder, OrderDomain
-from quorumbook.cluster.web.polymarket.identifiers import condition_text, order_text
-from quorumbook.cluster.web.polymarket.typed_data import AMOY, login_digest
+from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    condition_text,
+    order_text,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import AMOY, login_digest
+from quorumbook.cluster.services.web.login.exchange_orders import ExchangeOrder, OrderDomain
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet, approve
 from tests.support.web.web_process import new_program

@@ -9,11 +9,11 @@ import pytest
 from eth_account.messages import encode_typed_data
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
-from quorumbook.cluster.web.polymarket.typed_data import AMOY, POLYGON
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import AMOY, POLYGON
 from quorumbook.node.wallet.keccak import keccak
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, channel, tokens
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.web.browser import Browser, approve
 from tests.support.web.venue_kinds import on_trial
 from tests.support.web.web_process import OtherWeb

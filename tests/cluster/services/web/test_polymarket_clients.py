@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text
-from quorumbook.cluster.web.polymarket.order_terms import OrderType, read_terms
-from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
-from tests.cluster.web.conftest import Venue, Venues
-from tests.cluster.web.test_polymarket_api import Program, tokens
-from tests.cluster.web.test_polymarket_bots import market_with_fee
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token, condition_text
+from quorumbook.cluster.services.web.adapters.polymarket.order_terms import OrderType, read_terms
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder
+from tests.cluster.services.web.conftest import Venue, Venues
+from tests.cluster.services.web.test_polymarket_api import Program, tokens
+from tests.cluster.services.web.test_polymarket_bots import market_with_fee
 from tests.support.paths import ROOT
 from tests.support.web.browser import Wallet
 from tests.support.web.public_clients.environment import (

@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, tokens
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, tokens
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.heartbeats import EXPIRY_SECONDS
+from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, channel, tokens
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 from tests.support.web.web_process import OtherWeb

@@ -9,9 +9,12 @@ import pytest
 from websockets.sync.client import ClientConnection
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.web.polymarket.identifiers import condition_text, order_text
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, channel, tokens
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    condition_text,
+    order_text,
+)
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration

@@ -10,11 +10,16 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.web.heartbeats import EXPIRY_SECONDS, TIMEOUT_MS
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program, channel, tokens
-from tests.cluster.web.test_polymarket_heartbeats import halted, keep_beating, open_ids, place_until
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS, TIMEOUT_MS
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
+from tests.cluster.services.web.test_polymarket_heartbeats import (
+    halted,
+    keep_beating,
+    open_ids,
+    place_until,
+)
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue.public_accounts import is_public, set_public
-from quorumbook.cluster.catalogue.store import Store
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import HOLDER, Program, tokens
+from quorumbook.cluster.runtime.catalogue.public_accounts import is_public, set_public
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import HOLDER, Program, tokens
 from tests.support.web.browser import Browser, approve
 from tests.support.web.web_process import new_program
 

@@ -22,8 +22,8 @@ from quorumbook import (
     table_rows,
 )
 from quorumbook.client.web import answers, requests
-from quorumbook.cluster.web import python_types
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web import python_types
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.venue_kinds import on_trial
 from tests.support.web.web_process import new_program

@@ -4,9 +4,9 @@ import time
 
 import pytest
 
-from quorumbook.cluster.web.heartbeats import EXPIRY_SECONDS
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
+from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.order_stream import order_stream

@@ -6,14 +6,14 @@ from collections.abc import Iterable
 
 import pytest
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.http.read_queue import (
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.read_queue import (
     OVERLOADED_SECONDS,
     VISITOR_WAIT_SECONDS,
     WAITING_LEAST,
     ReadQueue,
 )
-from quorumbook.cluster.web.venue.history_threads import (
+from quorumbook.cluster.services.web.venue.history_threads import (
     PUBLIC_THREADS,
     PUBLIC_WAIT_SECONDS,
     PUBLIC_WAITING_LEAST,

@@ -6,12 +6,12 @@ import re
 import msgspec
 import pytest
 
-from quorumbook.cluster.web.app import OPERATIONS
-from quorumbook.cluster.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
-from quorumbook.cluster.web.http.json_input import DEPTH_MAX, JsonDecoder
-from quorumbook.cluster.web.serving.operations import Access
-from quorumbook.cluster.web.settings import origin_of
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.app import OPERATIONS
+from quorumbook.cluster.services.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
+from quorumbook.cluster.services.web.http.json_input import DEPTH_MAX, JsonDecoder
+from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.settings import origin_of
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 
 pytestmark = pytest.mark.integration

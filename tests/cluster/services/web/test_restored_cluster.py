@@ -13,9 +13,9 @@ from click.testing import CliRunner
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.app import app
-from quorumbook.cluster.catalogue.store import MIGRATIONS, SCHEMA
-from quorumbook.cluster.local.side_processes import running
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.local.side_processes import running
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

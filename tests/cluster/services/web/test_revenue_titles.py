@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.load.demonstration import free_base_port
-from tests.cluster.web.test_page import offer
-from tests.cluster.web.test_page_site import terminal
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from tests.cluster.services.web.test_page import offer
+from tests.cluster.services.web.test_page_site import terminal
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

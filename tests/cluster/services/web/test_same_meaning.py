@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from tests.cluster.web import test_forkast, test_polymarket_api
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web import test_forkast, test_polymarket_api
+from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import in_process
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -6,10 +6,10 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.client.search_words import TERMS_RANKED, telling_terms, words_of
-from quorumbook.cluster.web.event_index import EventIndex
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_event_index import Held
-from tests.cluster.web.test_page_trading import new_market
+from quorumbook.cluster.services.web.event_index import EventIndex
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_event_index import Held
+from tests.cluster.services.web.test_page_trading import new_market
 from tests.support.waiting import wait_until
 from tests.support.web.event_loop import in_event_loop
 

@@ -7,11 +7,11 @@ import pytest
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.web.administration import create_key
-from quorumbook.cluster.web.serving.operations import Access
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_api import another_process
-from tests.cluster.web.test_idempotency import through
+from quorumbook.cluster.services.web.administration import create_key
+from quorumbook.cluster.services.web.serving.operations import Access
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_api import another_process
+from tests.cluster.services.web.test_idempotency import through
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 

@@ -5,9 +5,9 @@ from collections import defaultdict
 import orjson
 import pytest
 
-from quorumbook.cluster.catalogue.team_names import names_digest
-from quorumbook.cluster.parsing.titles import log_name
-from quorumbook.cluster.web.catalogue import _about
+from quorumbook.cluster.runtime.catalogue.team_names import names_digest
+from quorumbook.cluster.runtime.parsing.titles import log_name
+from quorumbook.cluster.services.web.catalogue import _about
 
 EARLIER = "movable:both 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b"
 MATCH = f"{EARLIER} {names_digest('Owls', 'Foxes')}"

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 import pytest
 
 from quorumbook import Client, Intent, SyncClient
-from quorumbook.cluster.local.processes import stop_all
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.runtime.local.processes import stop_all
+from tests.cluster.services.web.conftest import Venue
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve

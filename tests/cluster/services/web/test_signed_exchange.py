@@ -11,11 +11,11 @@ from typing import Final, NamedTuple
 
 import pytest
 
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.web.settings import load_settings
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.node.protocol import messages
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program
 from tests.support.node.lossy_relay import LossyRelay
 from tests.support.node.lying_nodes import (
     denying_the_switch,

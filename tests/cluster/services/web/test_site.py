@@ -13,16 +13,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 from PIL import Image
 
-from quorumbook.cluster.deploy.site import keep_site, read_site_files
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.server_key import read_server_key
-from quorumbook.cluster.web.login.wallet_login import check_answer, make_challenge
-from quorumbook.cluster.web.server import PAGES
-from quorumbook.cluster.web.settings import load_settings
-from quorumbook.cluster.web.site import colors
-from quorumbook.cluster.web.site.appearance import Appearance
-from quorumbook.cluster.web.site.settings import SiteSettings, load_site
+from quorumbook.cluster.operations.deploy.site import keep_site, read_site_files
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.server_key import read_server_key
+from quorumbook.cluster.services.web.login.wallet_login import check_answer, make_challenge
+from quorumbook.cluster.services.web.server import PAGES
+from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.site import colors
+from quorumbook.cluster.services.web.site.appearance import Appearance
+from quorumbook.cluster.services.web.site.settings import SiteSettings, load_site
 from quorumbook.config import ConfigError
 from tests.support.web.browser import Wallet
 

@@ -8,15 +8,15 @@ import msgspec
 import pytest
 
 from quorumbook.client import Client, RejectedError, SyncClient, load_key
-from quorumbook.cluster.web import app
-from quorumbook.cluster.web.forkast import routes as forkast_routes
-from quorumbook.cluster.web.polymarket import data_routes
-from quorumbook.cluster.web.polymarket import routes as polymarket_routes
-from quorumbook.cluster.web.serving.operations import Access, Operation
+from quorumbook.cluster.services.web import app
+from quorumbook.cluster.services.web.adapters.forkast import routes as forkast_routes
+from quorumbook.cluster.services.web.adapters.polymarket import data_routes
+from quorumbook.cluster.services.web.adapters.polymarket import routes as polymarket_routes
+from quorumbook.cluster.services.web.serving.operations import Access, Operation
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.web import test_forkast, test_polymarket_api
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web import test_forkast, test_polymarket_api
+from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Answer, Browser, approve
 from tests.support.web.web_process import new_program
 

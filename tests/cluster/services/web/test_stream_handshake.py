@@ -7,11 +7,11 @@ from typing import Any, cast
 
 import pytest
 
-from quorumbook.cluster.web.http.callers import Access, Caller
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.retries import Retries
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.handshake import Handshake
+from quorumbook.cluster.services.web.http.callers import Access, Caller
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.retries import Retries
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.handshake import Handshake
 
 
 class Rows(dict[str, str]):

@@ -12,14 +12,14 @@ import pytest
 from websockets.frames import Opcode
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.venue.roles import agree
-from quorumbook.cluster.web.stream.cancel_on_disconnect import LISTED_MIN
+from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.services.web.stream.cancel_on_disconnect import LISTED_MIN
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_approvals import agent_of, owner_of
-from tests.cluster.web.test_http_protocol import Connection, connected
-from tests.cluster.web.test_idempotency import is_stored
-from tests.cluster.web.test_websocket_protocol import HANDSHAKE, frame, next_frame
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_approvals import agent_of, owner_of
+from tests.cluster.services.web.test_http_protocol import Connection, connected
+from tests.cluster.services.web.test_idempotency import is_stored
+from tests.cluster.services.web.test_websocket_protocol import HANDSHAKE, frame, next_frame
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

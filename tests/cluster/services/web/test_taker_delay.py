@@ -9,16 +9,16 @@ from typing import Any
 import pytest
 from playwright.sync_api import Request, Route, expect
 
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_agent_answers import Desk, desk, new_desk
-from tests.cluster.web.test_api import another_process
-from tests.cluster.web.test_forkast import Program as ForkastProgram
-from tests.cluster.web.test_page import Visitor, chromium
-from tests.cluster.web.test_page_events import operate
-from tests.cluster.web.test_page_on_a_phone import lose_answer
-from tests.cluster.web.test_page_trading import phone
-from tests.cluster.web.test_polymarket_api import Program, channel, tokens
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_agent_answers import Desk, desk, new_desk
+from tests.cluster.services.web.test_api import another_process
+from tests.cluster.services.web.test_forkast import Program as ForkastProgram
+from tests.cluster.services.web.test_page import Visitor, chromium
+from tests.cluster.services.web.test_page_events import operate
+from tests.cluster.services.web.test_page_on_a_phone import lose_answer
+from tests.cluster.services.web.test_page_trading import phone
+from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.agents.conversation import Conversation
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -13,16 +13,16 @@ from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import evidence_hash
-from quorumbook.cluster.markets.observations import Observations
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.venue.clients import trade
-from quorumbook.cluster.web.polymarket.identifiers import condition_text
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_page import Visitor, chromium, visitor
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.cluster.services.markets.observations import Observations
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration

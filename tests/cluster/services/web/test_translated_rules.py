@@ -5,7 +5,7 @@ from itertools import product
 from types import SimpleNamespace
 from typing import Any
 
-from quorumbook.cluster.markets.matches.rules_text import TableTerms, rules_text
+from quorumbook.cluster.services.markets.sports.rules_text import TableTerms, rules_text
 from tests.support.paths import ROOT
 
 MINUTE_NS = 60 * 10**9

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.paths import ROOT
 from tests.support.web.public_clients.environment import needs_clients
 from tests.support.web.web_process import new_program

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.web.login.key_quota import NEW_A_DAY
-from quorumbook.cluster.web.login.unused_keys import UNUSED_MS
-from quorumbook.cluster.web.settings import RateSettings, load_settings
-from tests.cluster.web.conftest import Venue
+from quorumbook.cluster.services.web.login.key_quota import NEW_A_DAY
+from quorumbook.cluster.services.web.login.unused_keys import UNUSED_MS
+from quorumbook.cluster.services.web.settings import RateSettings, load_settings
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import OtherWeb, at, new_program, status_of

@@ -9,14 +9,14 @@ from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
 from quorumbook.client import NotConnectedError
-from quorumbook.cluster.web.fairness.connections import Connections, Slot
-from quorumbook.cluster.web.fairness.shares import Shares
-from quorumbook.cluster.web.polymarket.account_views import Owner
-from quorumbook.cluster.web.polymarket.sockets import ClobSocket
-from quorumbook.cluster.web.polymarket.user_channel import UserChannel
-from quorumbook.cluster.web.settings import RateSettings
-from quorumbook.cluster.web.stream.outbox import Outbox
-from quorumbook.cluster.web.websocket_upgrade import WebSocketProtocol
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner
+from quorumbook.cluster.services.web.adapters.polymarket.sockets import ClobSocket
+from quorumbook.cluster.services.web.adapters.polymarket.user_channel import UserChannel
+from quorumbook.cluster.services.web.fairness.connections import Connections, Slot
+from quorumbook.cluster.services.web.fairness.shares import Shares
+from quorumbook.cluster.services.web.settings import RateSettings
+from quorumbook.cluster.services.web.stream.outbox import Outbox
+from quorumbook.cluster.services.web.websocket_upgrade import WebSocketProtocol
 
 pytestmark = pytest.mark.integration
 

@@ -27,13 +27,13 @@ from quorumbook.client.valuation import (
     estimate,
     value_of,
 )
-from quorumbook.cluster.local.processes import stop_all
-from quorumbook.cluster.markets.maker.report import read_report
+from quorumbook.cluster.runtime.local.processes import stop_all
+from quorumbook.cluster.services.markets.maker.report import read_report
 from quorumbook.node.domain.terms import ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_polymarket_api import Program
-from tests.cluster.web.test_streams import Stream
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_polymarket_api import Program
+from tests.cluster.services.web.test_streams import Stream
 from tests.support.agents.conversation import in_process
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -14,15 +14,15 @@ from playwright.sync_api import Browser as Chromium
 from web3 import HTTPProvider, Web3
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.chain.deployment import deploy_vault
-from quorumbook.cluster.chain.payload import Payload, PoolBegun
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.chain.wallet import pass_time
-from quorumbook.cluster.chain.withdrawal_queue import queued
-from quorumbook.cluster.web.server import PAGES
+from quorumbook.cluster.runtime.chain.deployment import deploy_vault
+from quorumbook.cluster.runtime.chain.payload import Payload, PoolBegun
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.wallet import pass_time
+from quorumbook.cluster.runtime.chain.withdrawal_queue import queued
+from quorumbook.cluster.services.web.server import PAGES
 from quorumbook.contracts.devchain.accounts import development_keys
-from tests.cluster.settlement.published.test_signed_results import WON, with_signed_results
-from tests.cluster.settlement.published.vaults import (
+from tests.cluster.services.settlement.published.test_signed_results import WON, with_signed_results
+from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
     GUARDIAN,
@@ -31,9 +31,9 @@ from tests.cluster.settlement.published.vaults import (
     Exchange,
     trade,
 )
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_vault_version_2 import balance, signed
-from tests.cluster.web.test_page import chromium
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_vault_version_2 import balance, signed
+from tests.cluster.services.web.test_page import chromium
 from tests.support.settlement.development_chain import running
 from tests.support.web import fetching_wallet
 from tests.support.web.chain_wallet import ChainWallet

@@ -7,9 +7,9 @@ from contextlib import contextmanager
 import pytest
 from websockets.frames import Close, Frame, Opcode
 
-from quorumbook.cluster.web.http.fragments import message_limit
-from tests.cluster.web.conftest import Venue
-from tests.cluster.web.test_http_protocol import Connection, connected
+from quorumbook.cluster.services.web.http.fragments import message_limit
+from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_http_protocol import Connection, connected
 
 pytestmark = pytest.mark.integration
 PINGS = {

@@ -5,7 +5,7 @@ from urllib.request import urlopen
 
 import pytest
 
-from tests.cluster.web.conftest import Venue
+from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import OtherWeb, checks_of, shift_clock

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import uvloop
 
-from quorumbook.cluster.local.certificates import Signer, make_authority
+from quorumbook.cluster.runtime.local.certificates import Signer, make_authority
 from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.peers.peer_tls import PeerTlsHandshake
 from quorumbook.node.consensus.peers.peer_transport import MAX_PENDING_CONNECTIONS, TLS_RECORD_BYTES

@@ -8,8 +8,8 @@ last number and refuses older ones, so the total is right after any crash or res
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.markets.matches.parlay_settings import USDC_MAX
-from quorumbook.cluster.output.console import usdc
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.services.markets.sports.parlay_settings import USDC_MAX
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC as USDC
 
 _SPARE: Final = 1_000

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Container
 from typing import Any
 
-from quorumbook.cluster.catalogue.parlay_prices import Bet, Held
-from quorumbook.cluster.markets.maker.house.losses import OpenLosses
+from quorumbook.cluster.runtime.catalogue.parlay_prices import Bet, Held
+from quorumbook.cluster.services.markets.maker.house.losses import OpenLosses
 
 
 class Exposure:

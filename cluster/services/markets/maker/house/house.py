@@ -16,8 +16,8 @@ from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.errors import LegRejectedError, NotConfirmedError
 from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer
-from quorumbook.cluster.catalogue.parlay_prices import (
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer
+from quorumbook.cluster.runtime.catalogue.parlay_prices import (
     Bet,
     Leg,
     ParlayRefusedError,
@@ -26,16 +26,19 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     check_bet,
     price_of,
 )
-from quorumbook.cluster.markets.maker.house.cash import move_cash, moved_cash
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
-from quorumbook.cluster.markets.maker.house.losses import RecentLosses, within_limits
-from quorumbook.cluster.markets.maker.house.offers import offered_leg
-from quorumbook.cluster.markets.maker.house.publishing import OfferPublisher
-from quorumbook.cluster.markets.maker.house.restrictions import Restrictions, read_restrictions
-from quorumbook.cluster.markets.maker.house.status import HouseStatus
-from quorumbook.cluster.markets.maker.leg_values import LegValue, LegValues
-from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings
-from quorumbook.cluster.service.steps import watched_step
+from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.services.markets.maker.house.cash import move_cash, moved_cash
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.services.markets.maker.house.losses import RecentLosses, within_limits
+from quorumbook.cluster.services.markets.maker.house.offers import offered_leg
+from quorumbook.cluster.services.markets.maker.house.publishing import OfferPublisher
+from quorumbook.cluster.services.markets.maker.house.restrictions import (
+    Restrictions,
+    read_restrictions,
+)
+from quorumbook.cluster.services.markets.maker.house.status import HouseStatus
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue, LegValues
+from quorumbook.cluster.services.markets.sports.parlay_settings import ParlaySettings
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import PARLAY_OFFER_NS, DeclineReason, LegResult, ParlayState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE

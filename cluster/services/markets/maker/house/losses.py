@@ -12,10 +12,10 @@ from dataclasses import dataclass
 from math import prod
 from typing import Final
 
-from quorumbook.cluster.catalogue.parlay_legs import Offer, OfferedLeg
-from quorumbook.cluster.catalogue.parlay_prices import Bet, Leg
-from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings
-from quorumbook.cluster.markets.model import HOUR_NS
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer, OfferedLeg
+from quorumbook.cluster.runtime.catalogue.parlay_prices import Bet, Leg
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.sports.parlay_settings import ParlaySettings
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _Side = tuple[int, bool]

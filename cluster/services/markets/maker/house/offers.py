@@ -2,10 +2,10 @@
 
 from typing import Final
 
-from quorumbook.cluster.catalogue.parlay_legs import OfferedLeg
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
-from quorumbook.cluster.markets.maker.leg_values import LegValue
-from quorumbook.cluster.markets.matches.parlay_settings import ParlaySettings
+from quorumbook.cluster.runtime.catalogue.parlay_legs import OfferedLeg
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.sports.parlay_settings import ParlaySettings
 from quorumbook.node.domain.units import BPS_SCALE, PRICE_SCALE
 
 _PRICE_MAX: Final = 9_900

@@ -8,8 +8,8 @@ from typing import Final
 import structlog
 
 from quorumbook.client.history.database import Database, DatabaseError, open_database
-from quorumbook.cluster.catalogue.parlay_legs import LEGS, Offer, write_offer
-from quorumbook.cluster.catalogue.store import LIMITS
+from quorumbook.cluster.runtime.catalogue.parlay_legs import LEGS, Offer, write_offer
+from quorumbook.cluster.runtime.catalogue.store import LIMITS
 
 _ROUND_SECONDS: Final = 0.5
 _RETRY_SECONDS: Final = 1.0

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from quorumbook.client.queries import Queries
-from quorumbook.cluster.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
 from quorumbook.node.domain.terms import PauseScope, Scope
 
 

@@ -7,7 +7,7 @@ from typing import Final
 
 from prometheus_client.core import Metric
 
-from quorumbook.cluster.service.metric_tables import counters, gauges
+from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
 
 _PREFIX: Final = "quorumbook_maker_house"
 

@@ -8,11 +8,11 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.forkast_texts import check_text
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.serving.endpoint import Endpoint
-from quorumbook.cluster.web.serving.operations import Access, Caller
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.forkast_texts import check_text
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.serving.operations import Access, Caller
 
 TOKEN_SECONDS: Final = 86_400
 _HEADER: Final = {"alg": "HS256", "typ": "JWT"}

@@ -9,9 +9,9 @@ from typing import Any, Final
 import msgspec
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.forkast.orders import order_domain
-from quorumbook.cluster.web.http.problems import Problem, problem_of
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.adapters.forkast.orders import order_domain
+from quorumbook.cluster.services.web.http.problems import Problem, problem_of
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 

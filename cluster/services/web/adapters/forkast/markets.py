@@ -7,20 +7,20 @@ from typing import Annotated, Any, Final, Literal, get_args
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts, map_in_parts
-from quorumbook.cluster.web.forkast.times import NEVER, UNKNOWN_START, moment
-from quorumbook.cluster.web.http.lists import EVENTS_AT_ONCE
-from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.routes.public import show_event
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.venue.market_feed import MarketFeed
-from quorumbook.cluster.web.venue.names import is_named
-from quorumbook.cluster.web.venue.tokens import token_of
-from quorumbook.cluster.web.views.amounts import price_text, shares_text
-from quorumbook.cluster.web.views.market_views import MS, EventView, MarketView, state_name
-from quorumbook.cluster.web.views.order_views import Number, Outcome
+from quorumbook.cluster.services.web.adapters.forkast.times import NEVER, UNKNOWN_START, moment
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, map_in_parts
+from quorumbook.cluster.services.web.http.lists import EVENTS_AT_ONCE
+from quorumbook.cluster.services.web.http.problems import invalid, not_found
+from quorumbook.cluster.services.web.routes.public import show_event
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.venue.market_feed import MarketFeed
+from quorumbook.cluster.services.web.venue.names import is_named
+from quorumbook.cluster.services.web.venue.tokens import token_of
+from quorumbook.cluster.services.web.views.amounts import price_text, shares_text
+from quorumbook.cluster.services.web.views.market_views import MS, EventView, MarketView, state_name
+from quorumbook.cluster.services.web.views.order_views import Number, Outcome
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

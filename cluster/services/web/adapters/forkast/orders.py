@@ -9,26 +9,31 @@ from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.history.records import OrderState, PastOrder
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.venue.live_orders import newest_live_orders
-from quorumbook.cluster.web.fairness.long_work import map_in_parts
-from quorumbook.cluster.web.forkast.signed_order import (
+from quorumbook.cluster.runtime.venue.live_orders import newest_live_orders
+from quorumbook.cluster.services.web.adapters.forkast.signed_order import (
     DOMAIN_NAME,
     LIMIT,
     OrderBody,
     read_order,
 )
-from quorumbook.cluster.web.forkast.times import moment
-from quorumbook.cluster.web.http.problems import Problem, invalid, problem_of, refused
-from quorumbook.cluster.web.login.exchange_orders import OrderDomain
-from quorumbook.cluster.web.login.wallet_login import read_address
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.acting import act, cancel_many, orders_to_cancel, still_waiting
-from quorumbook.cluster.web.trading.placing import place_order
-from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_tags import shown_expiry
-from quorumbook.cluster.web.views.order_views import SIDES, Number, Side, average_text
+from quorumbook.cluster.services.web.adapters.forkast.times import moment
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, problem_of, refused
+from quorumbook.cluster.services.web.login.exchange_orders import OrderDomain
+from quorumbook.cluster.services.web.login.wallet_login import read_address
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.trading.acting import (
+    act,
+    cancel_many,
+    orders_to_cancel,
+    still_waiting,
+)
+from quorumbook.cluster.services.web.trading.placing import place_order
+from quorumbook.cluster.services.web.venue.tokens import outcome_of, token_of
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.order_tags import shown_expiry
+from quorumbook.cluster.services.web.views.order_views import SIDES, Number, Side, average_text
 from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("Forkast: orders")

@@ -4,10 +4,10 @@ from typing import Final
 
 from starlette.routing import Route
 
-from quorumbook.cluster.web.forkast import chain_calls, markets, orders, wallet
-from quorumbook.cluster.web.forkast.access import ForkastEndpoint
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.routing import routes_of
+from quorumbook.cluster.services.web.adapters.forkast import chain_calls, markets, orders, wallet
+from quorumbook.cluster.services.web.adapters.forkast.access import ForkastEndpoint
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.routing import routes_of
 
 _TOPICS: Final = (orders, markets, wallet, chain_calls)
 OPERATIONS: Final = [one for topic in _TOPICS for one in topic.operations.all]

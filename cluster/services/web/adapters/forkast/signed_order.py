@@ -5,20 +5,20 @@ from typing import Annotated, Final, NamedTuple
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.login.exchange_orders import (
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.login.exchange_orders import (
     BUY,
     ExchangeOrder,
     OrderDomain,
     Whole,
     signer_of,
 )
-from quorumbook.cluster.web.login.wallet_login import read_address
-from quorumbook.cluster.web.retries import client_order_id_of
-from quorumbook.cluster.web.venue.tokens import outcome_of
-from quorumbook.cluster.web.views.amounts import PRICE_PLACES, SHARES_PLACES, Amount, Price
-from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
-from quorumbook.cluster.web.views.order_views import INTENTS, Side, read_units
+from quorumbook.cluster.services.web.login.wallet_login import read_address
+from quorumbook.cluster.services.web.retries import client_order_id_of
+from quorumbook.cluster.services.web.venue.tokens import outcome_of
+from quorumbook.cluster.services.web.views.amounts import PRICE_PLACES, SHARES_PLACES, Amount, Price
+from quorumbook.cluster.services.web.views.meaning import Expiration, OrderTerms, signed_terms
+from quorumbook.cluster.services.web.views.order_views import INTENTS, Side, read_units
 from quorumbook.node.domain.terms import TimeInForce
 
 DOMAIN_NAME: Final = "CTF Exchange"

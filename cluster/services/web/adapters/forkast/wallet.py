@@ -6,19 +6,19 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.fairness.long_work import parts_of
-from quorumbook.cluster.web.forkast.access import make_token
-from quorumbook.cluster.web.forkast.markets import Status
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.login.exchange_orders import signer_of
-from quorumbook.cluster.web.login.forkast_texts import TEXTS, check_text
-from quorumbook.cluster.web.login.wallet_login import read_address, text_digest
-from quorumbook.cluster.web.routes.account import Position, read_positions
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.web.venue.tokens import outcome_of, token_of
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
-from quorumbook.cluster.web.views.order_views import Number, Outcome
+from quorumbook.cluster.services.web.adapters.forkast.access import make_token
+from quorumbook.cluster.services.web.adapters.forkast.markets import Status
+from quorumbook.cluster.services.web.fairness.long_work import parts_of
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.login.exchange_orders import signer_of
+from quorumbook.cluster.services.web.login.forkast_texts import TEXTS, check_text
+from quorumbook.cluster.services.web.login.wallet_login import read_address, text_digest
+from quorumbook.cluster.services.web.routes.account import Position, read_positions
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.venue.tokens import outcome_of, token_of
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.views.order_views import Number, Outcome
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -11,10 +11,8 @@ from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.venue.live_orders import live_order, newest_live_orders
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.account_views import (
+from quorumbook.cluster.runtime.venue.live_orders import live_order, newest_live_orders
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import (
     OrderView,
     Owner,
     TradeView,
@@ -23,33 +21,35 @@ from quorumbook.cluster.web.polymarket.account_views import (
     trade_view,
     waiting_order,
 )
-from quorumbook.cluster.web.polymarket.cursors import (
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import (
     LIMIT,
     Listed,
     read_cursor,
     read_number,
     write_cursor,
 )
-from quorumbook.cluster.web.polymarket.fills import (
+from quorumbook.cluster.services.web.adapters.polymarket.fills import (
     SEARCHED_MAX,
     origins_of,
     recorded_matches,
     wait_for_account,
 )
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     read_condition,
     read_order,
     read_token,
     token_of,
 )
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     known_market,
     load_outcome_names,
     outcome_names,
 )
-from quorumbook.cluster.web.polymarket.typed_data import EXCHANGES, read_address
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import EXCHANGES, read_address
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 operations: Final = Operations("Polymarket: account")

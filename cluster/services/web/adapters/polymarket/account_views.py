@@ -6,9 +6,13 @@ import msgspec
 
 from quorumbook.client.history.records import PastOrder
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.polymarket.fills import Match, Origin, OwnFill, stamp_of
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.fills import (
+    Match,
+    Origin,
+    OwnFill,
+    stamp_of,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     YES_AND_NO,
     Token,
     condition_text,
@@ -17,9 +21,10 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     token_of,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import KnownMarket
-from quorumbook.cluster.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.web.views.order_tags import shown_expiry
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.order_tags import shown_expiry
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import CloseReason, Liquidity, MatchKind, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE

@@ -13,18 +13,18 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.exchange_orders import signer_of
-from quorumbook.cluster.web.login.logins import ApiKey
-from quorumbook.cluster.web.polymarket.typed_data import (
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import (
     AMOY,
     POLYGON,
     login_digest,
     read_address,
     read_signature,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Caller
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.exchange_orders import signer_of
+from quorumbook.cluster.services.web.login.logins import ApiKey
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Caller
 from quorumbook.contracts.addresses import checksummed
 
 CLOCK_SECONDS_MAX: Final = 60

@@ -6,7 +6,7 @@ from typing import Any, Final, Generic, Self, TypeVar
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.problems import Problem
 
 LIMIT: Final = 500
 """Items on a page."""

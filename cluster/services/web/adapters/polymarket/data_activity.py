@@ -12,12 +12,16 @@ from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.paging import all_items
 from quorumbook.client.history.records import EntryType, StatementEntry, TradeRecord
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.data_positions import Json, market_labels, token_labels
-from quorumbook.cluster.web.polymarket.fills import wait_for_recorder
-from quorumbook.cluster.web.polymarket.identifiers import Token, side_of, token_of
-from quorumbook.cluster.web.polymarket.markets import SHARE, USDC
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.adapters.polymarket.data_positions import (
+    Json,
+    market_labels,
+    token_labels,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.fills import wait_for_recorder
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token, side_of, token_of
+from quorumbook.cluster.services.web.adapters.polymarket.markets import SHARE, USDC
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
 from quorumbook.node.domain.terms import BID, Liquidity, MatchKind
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 

@@ -8,20 +8,28 @@ from quorumbook.client.history.own_trading import ClosedPosition
 from quorumbook.client.history.records import PositionCost
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.valuation import lots_of, value_of
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import next_turn
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
-from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    Token,
+    condition_text,
+    token_text,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.market_routes import (
+    moment_text,
+    outcome_price,
+    picture_url,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     SHARE,
     USDC,
     KnownMarket,
     known_market,
     outcome_name,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.market_prices import read_prices
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import next_turn
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.venue.market_prices import read_prices
 from quorumbook.node.domain.units import PRICE_SCALE
 
 Json = dict[str, Any]

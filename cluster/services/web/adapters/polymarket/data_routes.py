@@ -13,22 +13,23 @@ from typing import Final
 
 from quorumbook.client.history.own_trading import MARKETS_SORTED, ClosedQuery, Place
 from quorumbook.client.history.paging import cursor_of
-from quorumbook.cluster.catalogue.public_accounts import is_public
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts, map_in_parts
-from quorumbook.cluster.web.http.problems import Problem, invalid, refused
-from quorumbook.cluster.web.polymarket import data_queries as queries
-from quorumbook.cluster.web.polymarket.account_views import ANONYMOUS
-from quorumbook.cluster.web.polymarket.credentials import identify_holder
-from quorumbook.cluster.web.polymarket.cursors import data_page, read_number, read_numbers
-from quorumbook.cluster.web.polymarket.data_activity import (
+from quorumbook.cluster.runtime.catalogue.public_accounts import is_public
+from quorumbook.cluster.services.web.adapters.polymarket import data_queries as queries
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import ANONYMOUS
+from quorumbook.cluster.services.web.adapters.polymarket.credentials import identify_holder
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import (
+    data_page,
+    read_number,
+    read_numbers,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.data_activity import (
     KEY_SIZE,
     Activity,
     Search,
     own_activity,
     public_trades,
 )
-from quorumbook.cluster.web.polymarket.data_positions import (
+from quorumbook.cluster.services.web.adapters.polymarket.data_positions import (
     Holding,
     Json,
     camel_case,
@@ -38,8 +39,8 @@ from quorumbook.cluster.web.polymarket.data_positions import (
     second_position,
     token_labels,
 )
-from quorumbook.cluster.web.polymarket.endpoint import ClobEndpoint
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.endpoint import ClobEndpoint
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     condition_text,
     read_condition,
@@ -47,10 +48,19 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     split_names,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED, SHARE, USDC, known_market
-from quorumbook.cluster.web.polymarket.typed_data import read_address
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Caller, Operations
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
+    OVER,
+    SETTLED,
+    SHARE,
+    USDC,
+    known_market,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import read_address
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, map_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem, invalid, refused
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Caller, Operations
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -5,10 +5,10 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.credentials import identify
-from quorumbook.cluster.web.serving.endpoint import Endpoint
-from quorumbook.cluster.web.serving.operations import Caller
+from quorumbook.cluster.services.web.adapters.polymarket.credentials import identify
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.serving.operations import Caller
 
 PREFIX: Final = b"/polymarket"
 

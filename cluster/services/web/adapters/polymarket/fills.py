@@ -16,8 +16,8 @@ from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history import History
 from quorumbook.client.history.paging import all_items
 from quorumbook.client.history.records import FillRecord, OrderState, TradeRecord
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
 
 RECORDER_SECONDS: Final = 1.0
 """How long a request waits for the recorder."""

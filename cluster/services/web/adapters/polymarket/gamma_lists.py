@@ -6,18 +6,15 @@ from functools import partial
 from itertools import islice
 from typing import NamedTuple
 
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import map_in_parts, next_turn
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.polymarket.gamma_order import Order
-from quorumbook.cluster.web.polymarket.gamma_queries import (
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_order import Order
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_queries import (
     ABSENT,
     EventsQuery,
     ListQuery,
     MarketsQuery,
     Range,
 )
-from quorumbook.cluster.web.polymarket.gamma_rows import (
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_rows import (
     ROWS_AT_ONCE,
     Row,
     find_row,
@@ -26,9 +23,16 @@ from quorumbook.cluster.web.polymarket.gamma_rows import (
     load_times,
     tag_names,
 )
-from quorumbook.cluster.web.polymarket.identifiers import read_condition, read_token, split_names
-from quorumbook.cluster.web.polymarket.markets import SHARE
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    read_condition,
+    read_token,
+    split_names,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import SHARE
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, next_turn
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.services import Services
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 

@@ -5,14 +5,19 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import parts_of
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.polymarket.cursors import read_numbers
-from quorumbook.cluster.web.polymarket.gamma_rows import ROWS_AT_ONCE, Row, held, load_times
-from quorumbook.cluster.web.polymarket.identifiers import split_names
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.past import DAY_NS
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import read_numbers
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_rows import (
+    ROWS_AT_ONCE,
+    Row,
+    held,
+    load_times,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import split_names
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import parts_of
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.venue.past import DAY_NS
 
 Place = tuple[int, ...]
 """The values that a row is sorted by, and then its ID."""

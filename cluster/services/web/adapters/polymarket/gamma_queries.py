@@ -5,7 +5,7 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.lists import Search
+from quorumbook.cluster.services.web.http.lists import Search
 
 Limit = Annotated[int, Meta(ge=1, le=500)]
 Offset = Annotated[int, Meta(ge=0, le=1 << 31)]

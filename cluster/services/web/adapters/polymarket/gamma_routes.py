@@ -9,20 +9,14 @@ from msgspec.json import encode
 
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.search_words import words_of
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import (
-    AT_ONCE,
-    gather_in_parts,
-    map_in_parts,
-    next_turn,
-    parts_of,
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import write_cursor
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_lists import (
+    Wanted,
+    find_events,
+    find_markets,
 )
-from quorumbook.cluster.web.http.lists import EVENTS_AT_ONCE
-from quorumbook.cluster.web.http.problems import invalid, not_found
-from quorumbook.cluster.web.polymarket.cursors import write_cursor
-from quorumbook.cluster.web.polymarket.gamma_lists import Wanted, find_events, find_markets
-from quorumbook.cluster.web.polymarket.gamma_order import Order
-from quorumbook.cluster.web.polymarket.gamma_queries import (
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_order import Order
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_queries import (
     EventsQuery,
     ListQuery,
     MarketsQuery,
@@ -30,7 +24,7 @@ from quorumbook.cluster.web.polymarket.gamma_queries import (
     SearchQuery,
     TagsQuery,
 )
-from quorumbook.cluster.web.polymarket.gamma_rows import (
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_rows import (
     ROWS_AT_ONCE,
     Row,
     Tag,
@@ -38,9 +32,24 @@ from quorumbook.cluster.web.polymarket.gamma_rows import (
     held,
     tag_names,
 )
-from quorumbook.cluster.web.polymarket.gamma_views import Json, event_view, load_days, market_view
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_views import (
+    Json,
+    event_view,
+    load_days,
+    market_view,
+)
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import (
+    AT_ONCE,
+    gather_in_parts,
+    map_in_parts,
+    next_turn,
+    parts_of,
+)
+from quorumbook.cluster.services.web.http.lists import EVENTS_AT_ONCE
+from quorumbook.cluster.services.web.http.problems import invalid, not_found
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
 
 operations: Final = Operations("Polymarket: events")
 OFFSET_LIMIT: Final = 100

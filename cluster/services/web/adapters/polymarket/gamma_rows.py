@@ -7,13 +7,13 @@ from zlib import crc32
 
 from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.polymarket.markets import OVER, SETTLED
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.venue.names import is_named
-from quorumbook.cluster.web.views.about import About
-from quorumbook.cluster.web.views.market_details import Details
+from quorumbook.cluster.services.web.adapters.polymarket.markets import OVER, SETTLED
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.venue.names import is_named
+from quorumbook.cluster.services.web.views.about import About
+from quorumbook.cluster.services.web.views.market_details import Details
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -9,20 +9,28 @@ from typing import Any
 
 import msgspec
 
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.polymarket.gamma_rows import Row
-from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
-from quorumbook.cluster.web.polymarket.market_routes import moment_text, outcome_price, picture_url
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.gamma_rows import Row
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    Token,
+    condition_text,
+    token_text,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.market_routes import (
+    moment_text,
+    outcome_price,
+    picture_url,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     SHARE,
     TAKES_ORDERS,
     gamma_rewards,
     known_market,
     outcome_name,
 )
-from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.adapters.polymarket.price_routes import best_prices, last_trade
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
 from quorumbook.node.domain.units import PRICE_SCALE
 
 Json = dict[str, Any]

@@ -5,8 +5,8 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
-from quorumbook.cluster.web.trading.heartbeat_orders import take_heartbeat
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.trading.heartbeat_orders import take_heartbeat
 
 operations: Final = Operations("Polymarket: heartbeats", takes_budget_keys=True)
 

@@ -9,13 +9,19 @@ from msgspec import Meta
 
 from quorumbook.client.history import History
 from quorumbook.client.history.candles import Chart, Closes
-from quorumbook.cluster.web.http.problems import invalid
-from quorumbook.cluster.web.polymarket.cursors import data_page, read_number
-from quorumbook.cluster.web.polymarket.identifiers import Token, read_token
-from quorumbook.cluster.web.polymarket.market_routes import state_of
-from quorumbook.cluster.web.polymarket.markets import OVER, known_market
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota, Weight
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import data_page, read_number
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token, read_token
+from quorumbook.cluster.services.web.adapters.polymarket.market_routes import state_of
+from quorumbook.cluster.services.web.adapters.polymarket.markets import OVER, known_market
+from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    Quota,
+    Weight,
+)
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: history")

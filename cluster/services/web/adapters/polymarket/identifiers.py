@@ -9,11 +9,11 @@ from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.server_key import ServerKey
-from quorumbook.cluster.web.retries import client_order_id_of
-from quorumbook.cluster.web.venue import tokens
-from quorumbook.cluster.web.views.order_views import Outcome
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.retries import client_order_id_of
+from quorumbook.cluster.services.web.venue import tokens
+from quorumbook.cluster.services.web.views.order_views import Outcome
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -5,14 +5,14 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.credentials import (
+from quorumbook.cluster.services.web.adapters.polymarket.credentials import (
     Credentials,
     check_login,
     create_credentials,
     find_credentials,
 )
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
 
 operations: Final = Operations("Polymarket: logins")
 

@@ -7,18 +7,22 @@ from typing import Any, Final, Protocol
 from msgspec.json import encode
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.metering import shared_task
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    Token,
+    condition_text,
+    token_text,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     SETTLED,
     KnownMarket,
     known_market,
     outcome_name,
 )
-from quorumbook.cluster.web.polymarket.token_topic import now_text
-from quorumbook.cluster.web.services import Services
+from quorumbook.cluster.services.web.adapters.polymarket.token_topic import now_text
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
 

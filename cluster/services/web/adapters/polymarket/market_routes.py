@@ -9,18 +9,20 @@ from typing import Any, Final
 
 import msgspec
 
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.cursors import LIMIT, Listed, read_number, write_cursor
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import (
+    LIMIT,
+    Listed,
+    read_number,
+    write_cursor,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     condition_text,
     read_condition,
     read_token,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     OVER,
     SETTLED,
     SHARE,
@@ -31,10 +33,13 @@ from quorumbook.cluster.web.polymarket.markets import (
     load_outcome_names,
     outcome_name,
 )
-from quorumbook.cluster.web.polymarket.price_routes import best_prices, last_trade
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Call, Operations
-from quorumbook.cluster.web.views.about import About
+from quorumbook.cluster.services.web.adapters.polymarket.price_routes import best_prices, last_trade
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.views.about import About
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 

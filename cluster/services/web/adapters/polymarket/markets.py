@@ -5,14 +5,19 @@ from typing import Any, Final, NamedTuple
 
 from quorumbook.client.event_types.public_events import GridChanged
 from quorumbook.client.record_types.records import MarketRecord, ScheduleRecord
-from quorumbook.cluster.catalogue.reward_terms import Pool, day_text
-from quorumbook.cluster.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.polymarket.identifiers import YES_AND_NO, Token, condition_text, no_book
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.side_names import is_up_or_down
-from quorumbook.cluster.web.views.amounts import price_text
-from quorumbook.cluster.web.views.market_details import Details
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, day_text
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    YES_AND_NO,
+    Token,
+    condition_text,
+    no_book,
+)
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.side_names import is_up_or_down
+from quorumbook.cluster.services.web.views.amounts import price_text
+from quorumbook.cluster.services.web.views.market_details import Details
 from quorumbook.node.domain.terms import FeeShape, MarketState
 
 SHARE: Final = 100

@@ -12,9 +12,7 @@ from msgspec import Meta
 from msgspec.json import decode, encode
 
 from quorumbook.client import ClientError, RejectedError
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.http.problems import UNKNOWN, Problem, explain, problem_of
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     order_text,
     read_condition,
     read_order,
@@ -22,22 +20,24 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     side_of,
     token_of,
 )
-from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
-from quorumbook.cluster.web.polymarket.order_terms import (
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket, known_market
+from quorumbook.cluster.services.web.adapters.polymarket.order_terms import (
     OrderType,
     fee_on_top,
     read_terms,
     taker_fee,
 )
-from quorumbook.cluster.web.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota
-from quorumbook.cluster.web.trading.acting import act, orders_to_cancel, still_waiting
-from quorumbook.cluster.web.trading.placing import place_order
-from quorumbook.cluster.web.venue.delay_ends import StillWaitingError
-from quorumbook.cluster.web.views.amounts import SHARES_PLACES, read_amount
-from quorumbook.cluster.web.views.meaning import OrderTerms
-from quorumbook.cluster.web.views.order_tags import signed_expiry
-from quorumbook.cluster.web.views.order_views import Placed
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder, check_order
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, explain, problem_of
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Quota
+from quorumbook.cluster.services.web.trading.acting import act, orders_to_cancel, still_waiting
+from quorumbook.cluster.services.web.trading.placing import place_order
+from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError
+from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, read_amount
+from quorumbook.cluster.services.web.views.meaning import OrderTerms
+from quorumbook.cluster.services.web.views.order_tags import signed_expiry
+from quorumbook.cluster.services.web.views.order_views import Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import BPS_SCALE, NANOSECONDS_PER_SECOND

@@ -9,12 +9,12 @@ from collections.abc import Sequence
 from typing import Final, Literal
 
 from quorumbook.client.previews import PreviewFill
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.identifiers import Token
-from quorumbook.cluster.web.polymarket.markets import KnownMarket
-from quorumbook.cluster.web.polymarket.typed_data import SignedOrder
-from quorumbook.cluster.web.retries import client_order_id_of
-from quorumbook.cluster.web.views.meaning import Expiration, OrderTerms, signed_terms
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket
+from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.retries import client_order_id_of
+from quorumbook.cluster.services.web.views.meaning import Expiration, OrderTerms, signed_terms
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import FEE_SCALE, PRICE_SCALE
 

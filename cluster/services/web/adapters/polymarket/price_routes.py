@@ -10,20 +10,26 @@ from typing import Annotated, Any, Final, TypeVar
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts, next_turn
-from quorumbook.cluster.web.http.problems import Problem, invalid
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     condition_text,
     read_token,
     split_names,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Quota, Weight
-from quorumbook.cluster.web.venue.market_feed import MarketFeed
-from quorumbook.cluster.web.views.amounts import price_text, shares_text, write_amount
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket, known_market
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, next_turn
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Operations,
+    Quota,
+    Weight,
+)
+from quorumbook.cluster.services.web.venue.market_feed import MarketFeed
+from quorumbook.cluster.services.web.views.amounts import price_text, shares_text, write_amount
 from quorumbook.node.domain.terms import BID
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -9,15 +9,17 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.catalogue import reward_earnings, reward_terms
-from quorumbook.cluster.catalogue.reward_earnings import Earning
-from quorumbook.cluster.catalogue.reward_terms import Pool, day_of
-from quorumbook.cluster.venue.live_orders import live_order
-from quorumbook.cluster.web.catalogue import Kind
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.cursors import LIMIT, Listed, read_number, write_cursor
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
+from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning
+from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, day_of
+from quorumbook.cluster.runtime.venue.live_orders import live_order
+from quorumbook.cluster.services.web.adapters.polymarket.cursors import (
+    LIMIT,
+    Listed,
+    read_number,
+    write_cursor,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
     condition_text,
     read_condition,
@@ -25,8 +27,12 @@ from quorumbook.cluster.web.polymarket.identifiers import (
     token_of,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.market_routes import outcome_price, picture_url, state_of
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.market_routes import (
+    outcome_price,
+    picture_url,
+    state_of,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     REWARD_ASSET,
     USDC,
     Json,
@@ -34,8 +40,11 @@ from quorumbook.cluster.web.polymarket.markets import (
     listed_rewards,
     outcome_name,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.catalogue import Kind
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import MarketState, OrderGroupState
 

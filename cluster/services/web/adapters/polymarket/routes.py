@@ -4,8 +4,7 @@ from typing import Final
 
 from starlette.routing import Route
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket import (
+from quorumbook.cluster.services.web.adapters.polymarket import (
     account_routes,
     data_routes,
     gamma_routes,
@@ -17,11 +16,12 @@ from quorumbook.cluster.web.polymarket import (
     price_routes,
     reward_routes,
 )
-from quorumbook.cluster.web.polymarket.data_routes import DataEndpoint
-from quorumbook.cluster.web.polymarket.endpoint import ClobEndpoint
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.serving.operations import Access, Call, Operation, Operations
-from quorumbook.cluster.web.serving.routing import routes_of
+from quorumbook.cluster.services.web.adapters.polymarket.data_routes import DataEndpoint
+from quorumbook.cluster.services.web.adapters.polymarket.endpoint import ClobEndpoint
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Operation, Operations
+from quorumbook.cluster.services.web.serving.routing import routes_of
 
 _TOPICS: Final = (
     *(order_routes, price_routes, account_routes, market_routes, history_routes),

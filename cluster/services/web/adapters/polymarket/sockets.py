@@ -10,25 +10,29 @@ import msgspec
 from picows import WSListener, WSTransport, WSUpgradeRequest
 
 from quorumbook.client import ClientError
-from quorumbook.cluster.web.fairness.long_work import gather_in_parts, next_turn
-from quorumbook.cluster.web.fairness.processor import DEBT_SECONDS_MAX
-from quorumbook.cluster.web.fairness.shares import Quota
-from quorumbook.cluster.web.http.fragments import TOKENS_PATH, Fragments, message_limit
-from quorumbook.cluster.web.http.json_input import JsonDecoder
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.polymarket.account_views import Owner
-from quorumbook.cluster.web.polymarket.credentials import (
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner
+from quorumbook.cluster.services.web.adapters.polymarket.credentials import (
     Credentials,
     identify_holder,
     unauthorized,
 )
-from quorumbook.cluster.web.polymarket.identifiers import Token, read_condition, read_token
-from quorumbook.cluster.web.polymarket.market_news import MarketNews
-from quorumbook.cluster.web.polymarket.token_topic import TokenTopics
-from quorumbook.cluster.web.polymarket.user_channel import UserChannel
-from quorumbook.cluster.web.serving.operations import Caller
-from quorumbook.cluster.web.stream.connection import StreamConnection, headers_of
-from quorumbook.cluster.web.stream.hub import Hub
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    Token,
+    read_condition,
+    read_token,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.market_news import MarketNews
+from quorumbook.cluster.services.web.adapters.polymarket.token_topic import TokenTopics
+from quorumbook.cluster.services.web.adapters.polymarket.user_channel import UserChannel
+from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, next_turn
+from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX
+from quorumbook.cluster.services.web.fairness.shares import Quota
+from quorumbook.cluster.services.web.http.fragments import TOKENS_PATH, Fragments, message_limit
+from quorumbook.cluster.services.web.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.serving.operations import Caller
+from quorumbook.cluster.services.web.stream.connection import StreamConnection, headers_of
+from quorumbook.cluster.services.web.stream.hub import Hub
 
 MARKET_PATH: Final = TOKENS_PATH
 USER_PATH: Final = b"/polymarket/ws/user"

@@ -7,14 +7,18 @@ from msgspec.json import encode
 from msgspec.structs import asdict
 
 from quorumbook.client.event_types.public_events import GridChanged
-from quorumbook.cluster.web.polymarket.identifiers import Token, condition_text, token_text
-from quorumbook.cluster.web.polymarket.markets import KnownMarket, known_market
-from quorumbook.cluster.web.polymarket.price_routes import summarize
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.topics import Follower, Topic
-from quorumbook.cluster.web.venue.market_feed import Change, MarketFeed
-from quorumbook.cluster.web.views.amounts import PRICE_PLACES, price_text, read_amount
-from quorumbook.cluster.web.views.market_views import Trade
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+    Token,
+    condition_text,
+    token_text,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket, known_market
+from quorumbook.cluster.services.web.adapters.polymarket.price_routes import summarize
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.topics import Follower, Topic
+from quorumbook.cluster.services.web.venue.market_feed import Change, MarketFeed
+from quorumbook.cluster.services.web.views.amounts import PRICE_PLACES, price_text, read_amount
+from quorumbook.cluster.services.web.views.market_views import Trade
 from quorumbook.node.domain.units import PRICE_SCALE
 
 

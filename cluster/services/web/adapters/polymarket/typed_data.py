@@ -7,8 +7,8 @@ from typing import Annotated, Final, NamedTuple
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.login.exchange_orders import (
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.login.exchange_orders import (
     BUY,
     SELL,
     ExchangeOrder,

@@ -10,30 +10,34 @@ from quorumbook.client import NotConnectedError
 from quorumbook.client.event_types import private_events
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.venue.live_orders import live_orders
-from quorumbook.cluster.web.polymarket.account_views import Owner, trade_view
-from quorumbook.cluster.web.polymarket.fills import Match, live_matches, origins_of
-from quorumbook.cluster.web.polymarket.identifiers import (
+from quorumbook.cluster.runtime.venue.live_orders import live_orders
+from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner, trade_view
+from quorumbook.cluster.services.web.adapters.polymarket.fills import (
+    Match,
+    live_matches,
+    origins_of,
+)
+from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     condition_text,
     order_text,
     side_of,
     token_of,
     token_text,
 )
-from quorumbook.cluster.web.polymarket.markets import (
+from quorumbook.cluster.services.web.adapters.polymarket.markets import (
     known_market,
     load_outcome_names,
     outcome_name,
     outcome_names,
 )
-from quorumbook.cluster.web.services import Services
-from quorumbook.cluster.web.stream.account_channel import AccountChannel, Reader
-from quorumbook.cluster.web.venue.account_feed import AccountFeed
-from quorumbook.cluster.web.venue.order_states import read_states
-from quorumbook.cluster.web.views.account_events import OrderState
-from quorumbook.cluster.web.views.amounts import price_text, shares_text
-from quorumbook.cluster.web.views.market_views import MS
-from quorumbook.cluster.web.views.order_tags import is_renewable, shown_expiry
+from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.stream.account_channel import AccountChannel, Reader
+from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.order_states import read_states
+from quorumbook.cluster.services.web.views.account_events import OrderState
+from quorumbook.cluster.services.web.views.amounts import price_text, shares_text
+from quorumbook.cluster.services.web.views.market_views import MS
+from quorumbook.cluster.services.web.views.order_tags import is_renewable, shown_expiry
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import CloseReason, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

@@ -7,7 +7,7 @@ import { toHex } from '../wallet/wallet';
 
 type Sentence = (...values: string[]) => ReturnType<typeof str>;
 
-/** All that cluster/markets/matches/rules_text.py writes or has ever written. */
+/** All that cluster/services/markets/sports/rules_text.py writes or has ever written. */
 const SENTENCES: Sentence[] = [
   () => str`YES is the home team, which is named first.`,
   () => str`NO is the away team.`,

@@ -8,7 +8,7 @@ import { sentence } from '../ticket/order-words';
 import { stored } from '../state/storage';
 import { View } from '../parts/view';
 
-/** The answer of cluster/load/demo_server.py. */
+/** The answer of cluster/demo/load/demo_server.py. */
 interface Cluster {
   nodes: { number: number; state: 'leader' | 'follower' | 'joining' | 'down' }[];
   latency_ms: number | null;

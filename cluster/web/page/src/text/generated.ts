@@ -46,7 +46,7 @@ const CATEGORIES: Form[] = [
 
 export const categoryName = (category: string): string => translated(category, CATEGORIES);
 
-/** The reasons of cluster/markets/matches/payouts.py. */
+/** The reasons of cluster/services/markets/sports/payouts.py. */
 const OUTCOMES: Form[] = [
   [/^the match is cancelled$/, () => msg('the match is cancelled')],
   [/^the match was not played by the deadline$/, () => msg('the match was not played by the deadline')],

@@ -11,16 +11,16 @@ from typing import Final
 import msgspec
 import pytest
 
-from quorumbook.cluster.launch.databases import replication
-from quorumbook.cluster.launch.databases.replication import Pair
-from quorumbook.cluster.launch.upkeep.reporter import STATUS, Reporter, Status
-from quorumbook.cluster.launch.upkeep.watching import Watch
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.machines.local_server import LocalServer
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
-from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.launch.databases import replication
+from quorumbook.cluster.operations.launch.databases.replication import Pair
+from quorumbook.cluster.operations.launch.upkeep.reporter import STATUS, Reporter, Status
+from quorumbook.cluster.operations.launch.upkeep.watching import Watch
+from quorumbook.cluster.operations.machines.local_server import LocalServer
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.health import serve
 from tests.support.history.postgresql_server import find_programs
 
 HOSTS: Final = ("127.0.0.1", "127.0.0.2")

@@ -9,16 +9,16 @@ import pytest
 from msgspec.structs import replace
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.launch.databases import existing, replication
-from quorumbook.cluster.launch.databases.logins import set_passwords
-from quorumbook.cluster.launch.kept_secrets import Kept, write_kept
-from quorumbook.cluster.launch.machine import HOST, Machine
-from quorumbook.cluster.launch.updating.database import DatabaseChange
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import new_passwords
-from quorumbook.cluster.machines.own_keys import verifier_of
-from quorumbook.cluster.public_file.exchange_file import Hosts
-from tests.cluster.launch.databases.loopback import HOSTS, LoopbackServer, Site
+from quorumbook.cluster.operations.launch.databases import existing, replication
+from quorumbook.cluster.operations.launch.databases.logins import set_passwords
+from quorumbook.cluster.operations.launch.kept_secrets import Kept, write_kept
+from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.updating.database import DatabaseChange
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.operations.machines.own_keys import verifier_of
+from quorumbook.cluster.operations.public_file.exchange_file import Hosts
+from tests.cluster.operations.launch.databases.loopback import HOSTS, LoopbackServer, Site
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.waiting import wait_until
 

@@ -10,18 +10,18 @@ import pytest
 
 from quorumbook.client.history.database import DatabaseUnavailableError, open_database
 from quorumbook.client.history.postgresql import COPIED_LEAST
-from quorumbook.cluster.catalogue import key_uses
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.history import expiry
-from quorumbook.cluster.history.binding import prepare
-from quorumbook.cluster.history.partitions import Month, Partitions
-from quorumbook.cluster.launch.databases import existing
-from quorumbook.cluster.launch.waiting import FixedTextError
-from quorumbook.cluster.machines.database_roles import new_passwords
-from quorumbook.cluster.web.leader_names import write_name
-from quorumbook.cluster.web.login.permissions import open_permissions
-from quorumbook.cluster.web.settings import WebSettings
-from tests.cluster.history.test_roles import query
+from quorumbook.cluster.operations.launch.databases import existing
+from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.runtime.catalogue import key_uses
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.history import expiry
+from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.partitions import Month, Partitions
+from quorumbook.cluster.services.web.leader_names import write_name
+from quorumbook.cluster.services.web.login.permissions import open_permissions
+from quorumbook.cluster.services.web.settings import WebSettings
+from tests.cluster.services.history.test_roles import query
 from tests.support.history.postgresql_server import PostgresqlServer
 
 pytestmark = pytest.mark.slow

@@ -15,10 +15,10 @@ import psycopg
 import pytest
 
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.launch.upkeep.syncing import sync
-from quorumbook.cluster.public_file import database_field
-from tests.cluster.history.test_roles import query
-from tests.cluster.launch.databases.loopback import LoopbackServer
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync
+from quorumbook.cluster.operations.public_file import database_field
+from tests.cluster.operations.launch.databases.loopback import LoopbackServer
+from tests.cluster.services.history.test_roles import query
 from tests.support.free_ports import free_ports
 from tests.support.paths import ROOT
 from tests.support.reference.differences import Differences

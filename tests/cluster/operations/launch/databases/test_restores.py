@@ -9,17 +9,17 @@ from typing import Final
 import pytest
 from msgspec import structs
 
-from quorumbook.cluster.launch.databases import replication
-from quorumbook.cluster.launch.upkeep.dumps import dump_database
-from quorumbook.cluster.launch.upkeep.history_load import load_history
-from quorumbook.cluster.machines.database_roles import GROUP
-from quorumbook.cluster.public_file import database_field
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile
-from tests.cluster.history.test_roles import query
-from tests.cluster.launch.databases.loopback import LoopbackServer
-from tests.cluster.launch.databases.test_patroni import PAGE, PASSWORD
-from tests.cluster.launch.test_database_loss import Traders
-from tests.cluster.web.test_crowd import Site
+from quorumbook.cluster.operations.launch.databases import replication
+from quorumbook.cluster.operations.launch.upkeep.dumps import dump_database
+from quorumbook.cluster.operations.launch.upkeep.history_load import load_history
+from quorumbook.cluster.operations.machines.database_roles import GROUP
+from quorumbook.cluster.operations.public_file import database_field
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from tests.cluster.operations.launch.databases.loopback import LoopbackServer
+from tests.cluster.operations.launch.databases.test_patroni import PAGE, PASSWORD
+from tests.cluster.operations.launch.test_database_loss import Traders
+from tests.cluster.services.history.test_roles import query
+from tests.cluster.services.web.test_crowd import Site
 from tests.support.free_ports import free_ports
 from tests.support.reference import exchange as reference
 from tests.support.reference.differences import Differences

@@ -10,22 +10,26 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from quorumbook.client.history.database import DatabaseUnavailableError, WaitLimits, open_database
-from quorumbook.cluster.launch.databases import replication
-from quorumbook.cluster.launch.machine import Machine
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.upkeep.dump_archive import DumpArchive
-from quorumbook.cluster.launch.upkeep.dumps import dump_of, load_folder
-from quorumbook.cluster.launch.upkeep.history_load import Load, load_history, plan_load
-from quorumbook.cluster.launch.upkeep.promoting import SILENT_SECONDS, promote
-from quorumbook.cluster.launch.upkeep.reporter import DUMPED, DatabaseStatus, Reporter
-from quorumbook.cluster.launch.upkeep.watching import UNCONFIRMED_SECONDS_MAX, Watch, with_primary
-from quorumbook.cluster.machines.units import REPORTER
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.service.health import serve
+from quorumbook.cluster.operations.launch.databases import replication
+from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.upkeep.dump_archive import DumpArchive
+from quorumbook.cluster.operations.launch.upkeep.dumps import dump_of, load_folder
+from quorumbook.cluster.operations.launch.upkeep.history_load import Load, load_history, plan_load
+from quorumbook.cluster.operations.launch.upkeep.promoting import SILENT_SECONDS, promote
+from quorumbook.cluster.operations.launch.upkeep.reporter import DUMPED, DatabaseStatus, Reporter
+from quorumbook.cluster.operations.launch.upkeep.watching import (
+    UNCONFIRMED_SECONDS_MAX,
+    Watch,
+    with_primary,
+)
+from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.service.health import serve
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.history.test_dump_load import LINE, content
-from tests.cluster.history.test_roles import query
-from tests.cluster.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
+from tests.cluster.operations.launch.databases.loopback import DUMP_KEY, HOSTS, LoopbackServer, Site
+from tests.cluster.services.history.test_dump_load import LINE, content
+from tests.cluster.services.history.test_roles import query
 from tests.support.history.exchange import Exchange
 from tests.support.waiting import wait_until
 

@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.upkeep.syncing import sync
-from quorumbook.cluster.machines.local_server import LocalServer
-from tests.cluster.launch.founders import FolderMachine
-from tests.cluster.machines.example_file import EXAMPLE
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync
+from quorumbook.cluster.operations.machines.local_server import LocalServer
+from tests.cluster.operations.launch.founders import FolderMachine
+from tests.cluster.operations.machines.example_file import EXAMPLE
 
 pytestmark = pytest.mark.integration
 

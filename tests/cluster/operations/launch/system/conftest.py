@@ -5,20 +5,23 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.launch.people import Person
-from quorumbook.cluster.launch.system import settings, units
-from quorumbook.cluster.launch.system.findings import server_findings
-from quorumbook.cluster.launch.upkeep.reporter import read_status
-from quorumbook.cluster.launch.upkeep.syncing import sync
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.deployment import Plan, create_deployment
-from quorumbook.cluster.machines.generated import ALERTMANAGER_JOB
-from quorumbook.cluster.machines.server_settings import prometheus_settings, proxy_settings
-from quorumbook.cluster.monitoring.finding import Finding
-from quorumbook.cluster.public_file.exchange_file import ExchangeFile, read_exchange
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.launch.people import Person
+from quorumbook.cluster.operations.launch.system import settings, units
+from quorumbook.cluster.operations.launch.system.findings import server_findings
+from quorumbook.cluster.operations.launch.upkeep.reporter import read_status
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync
+from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB
+from quorumbook.cluster.operations.machines.server_settings import (
+    prometheus_settings,
+    proxy_settings,
+)
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, read_exchange
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
+from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config import Endpoint
-from tests.cluster.launch.founders import FolderMachine
-from tests.cluster.machines.example_file import EXAMPLE
+from tests.cluster.operations.launch.founders import FolderMachine
+from tests.cluster.operations.machines.example_file import EXAMPLE
 from tests.support.free_ports import free_ports
 
 HOST = "127.0.0.4"

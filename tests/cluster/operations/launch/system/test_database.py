@@ -7,12 +7,12 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from quorumbook.cluster.machines.database_roles import new_passwords
-from quorumbook.cluster.machines.local_server import find_server
-from quorumbook.cluster.machines.server_settings import database_setup
+from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.operations.machines.local_server import find_server
+from quorumbook.cluster.operations.machines.server_settings import database_setup
 from quorumbook.cluster.releases.installing import Releases
-from tests.cluster.launch.databases.loopback import LoopbackServer
-from tests.cluster.launch.system.conftest import HOST, Server
+from tests.cluster.operations.launch.databases.loopback import LoopbackServer
+from tests.cluster.operations.launch.system.conftest import HOST, Server
 from tests.support.free_ports import free_ports
 
 pytestmark = pytest.mark.integration

@@ -5,14 +5,14 @@ from contextlib import ExitStack
 
 import pytest
 
-from quorumbook.cluster.launch.machine import ALERTMANAGER
-from quorumbook.cluster.launch.system.units import HAS_SERVED
-from quorumbook.cluster.launch.upkeep.readiness import servers_obstacles
-from quorumbook.cluster.launch.upkeep.reporter import STATUS, Reporter, read_status
-from quorumbook.cluster.machines.units import REPORTER
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER
+from quorumbook.cluster.operations.launch.system.units import HAS_SERVED
+from quorumbook.cluster.operations.launch.upkeep.readiness import servers_obstacles
+from quorumbook.cluster.operations.launch.upkeep.reporter import STATUS, Reporter, read_status
+from quorumbook.cluster.operations.machines.units import REPORTER
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.service.health import serve
-from tests.cluster.launch.system.conftest import HOST, OLD_RULES, Server
+from quorumbook.cluster.runtime.service.health import serve
+from tests.cluster.operations.launch.system.conftest import HOST, OLD_RULES, Server
 from tests.support.monitoring.rule_file import RULES
 
 pytestmark = pytest.mark.integration

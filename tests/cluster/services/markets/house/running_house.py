@@ -9,13 +9,13 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.catalogue.parlay_legs import Offer
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.markets.maker.running import Exchange, make_markets
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+from quorumbook.cluster.services.markets.maker.running import Exchange, make_markets
 from quorumbook.node.domain.terms import DeclineReason
 from quorumbook.node.wallet.registration import NO_VAULT
-from tests.cluster.markets.resolvers.world import World, now
+from tests.cluster.services.markets.resolvers.world import World, now
 from tests.support.markets import USDC
 from tests.support.node.single_node import OPERATOR
 from tests.support.reference.league import MATCHES, LocalLeague, offer_in

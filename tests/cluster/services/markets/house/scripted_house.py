@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 from quorumbook.client.event_types.private_events import ParlayChanged
-from quorumbook.cluster.catalogue.parlay_legs import Offer
-from quorumbook.cluster.markets.maker.house import house
-from quorumbook.cluster.markets.maker.house.status import HouseStatus
-from quorumbook.cluster.markets.maker.leg_values import LegValue
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.matches.parlay_settings import parlay_settings
+from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer
+from quorumbook.cluster.services.markets.maker.house import house
+from quorumbook.cluster.services.markets.maker.house.status import HouseStatus
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
+from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from quorumbook.node.domain.terms import DeclineReason, ParlayState
 from tests.support.markets import USDC
 

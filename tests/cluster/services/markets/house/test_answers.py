@@ -10,10 +10,10 @@ from structlog.testing import capture_logs
 
 from quorumbook.client import ClientError, RejectedError
 from quorumbook.client.errors import LegRejectedError
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import PARLAY_OFFER_NS, ParlayState, PauseScope
-from tests.cluster.markets.house.scripted_house import (
+from tests.cluster.services.markets.house.scripted_house import (
     FILLED,
     HOUSE,
     PRICE,

@@ -6,9 +6,9 @@ from contextlib import asynccontextmanager
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.markets.maker.house import cash
-from quorumbook.cluster.markets.maker.house.cash import move_cash, moved_cash
-from quorumbook.cluster.markets.matches.parlay_settings import USDC_MAX
+from quorumbook.cluster.services.markets.maker.house import cash
+from quorumbook.cluster.services.markets.maker.house.cash import move_cash, moved_cash
+from quorumbook.cluster.services.markets.sports.parlay_settings import USDC_MAX
 from quorumbook.node.domain.terms import Intent, Scope
 from tests.support.markets import USDC
 from tests.support.node.gateway_node import set_up_market, with_single_node

@@ -10,18 +10,18 @@ from msgspec import structs
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-from quorumbook.cluster.launch.applying import apply
-from quorumbook.cluster.launch.upkeep.syncing import sync
-from quorumbook.cluster.local.deployment import open_deployment
-from quorumbook.cluster.local.status import poll_status
-from quorumbook.cluster.markets.matches.parlay_settings import SIGNED_FILE
-from quorumbook.cluster.output.failure import VotesMissingError
-from quorumbook.cluster.public_file.exchange_file import exchange_text
-from quorumbook.cluster.settlement.bound_vault import await_settled
-from quorumbook.cluster.venue import clients
+from quorumbook.cluster.operations.launch.applying import apply
+from quorumbook.cluster.operations.launch.upkeep.syncing import sync
+from quorumbook.cluster.operations.public_file.exchange_file import exchange_text
+from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FILE
+from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from quorumbook.node.domain.codes import Code
-from tests.cluster.markets.house.running_house import FILLED, answer_to
-from tests.cluster.markets.test_up_markets import started
+from tests.cluster.services.markets.house.running_house import FILLED, answer_to
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.markets import USDC
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences

@@ -1,7 +1,7 @@
 """The house counts each open parlay once, for its owner and for its undecided legs."""
 
-from quorumbook.cluster.catalogue.parlay_prices import Bet, Held, Leg
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.runtime.catalogue.parlay_prices import Bet, Held, Leg
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
 from tests.support.markets import USDC
 
 YES_1, NO_2, YES_3 = Leg(1, is_yes=True), Leg(2, is_yes=False), Leg(3, is_yes=True)

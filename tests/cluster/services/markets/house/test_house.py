@@ -11,9 +11,9 @@ from quorumbook.client import ClientError
 from quorumbook.client.commands.parlays import Parlays
 from quorumbook.client.history.database import open_database
 from quorumbook.client.queries import Queries
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
 from quorumbook.node.domain.terms import Scope
-from tests.cluster.markets.house.running_house import (
+from tests.cluster.services.markets.house.running_house import (
     ALICE,
     BOB,
     FILLED,
@@ -21,7 +21,7 @@ from tests.cluster.markets.house.running_house import (
     WALLET,
     RunningHouse,
 )
-from tests.cluster.markets.resolvers.world import World, with_world
+from tests.cluster.services.markets.resolvers.world import World, with_world
 from tests.support.markets import USDC
 from tests.support.reference.league import MATCHES
 

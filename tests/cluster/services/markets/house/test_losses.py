@@ -9,17 +9,28 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer
-from quorumbook.cluster.catalogue.parlay_prices import Bet, Leg, ParlayRefusedError, quote_bet
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
-from quorumbook.cluster.markets.maker.house.losses import RecentLosses, within_limits
-from quorumbook.cluster.markets.maker.house.offers import offered_leg
-from quorumbook.cluster.markets.maker.leg_values import LegValue
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.matches.parlay_settings import parlay_settings
-from quorumbook.cluster.markets.model import HOUR_NS
-from tests.cluster.markets.house.running_house import ALICE, BOB, FILLED, HOUSE, RunningHouse
-from tests.cluster.markets.resolvers.world import World, with_world
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer
+from quorumbook.cluster.runtime.catalogue.parlay_prices import (
+    Bet,
+    Leg,
+    ParlayRefusedError,
+    quote_bet,
+)
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.services.markets.maker.house.losses import RecentLosses, within_limits
+from quorumbook.cluster.services.markets.maker.house.offers import offered_leg
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
+from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
+from tests.cluster.services.markets.house.running_house import (
+    ALICE,
+    BOB,
+    FILLED,
+    HOUSE,
+    RunningHouse,
+)
+from tests.cluster.services.markets.resolvers.world import World, with_world
 from tests.support.guides_house import guides_house
 from tests.support.markets import USDC
 

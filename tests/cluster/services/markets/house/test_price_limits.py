@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
-from quorumbook.cluster.catalogue.parlay_prices import (
+from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer, OfferedLeg
+from quorumbook.cluster.runtime.catalogue.parlay_prices import (
     Bet,
     Held,
     Leg,
@@ -17,11 +17,11 @@ from quorumbook.cluster.catalogue.parlay_prices import (
     lots_for,
     quote_bet,
 )
-from quorumbook.cluster.markets.maker.house.exposure import Exposure
-from quorumbook.cluster.markets.maker.house.offers import offered_leg
-from quorumbook.cluster.markets.maker.leg_values import LegValue
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.matches.parlay_settings import parlay_settings
+from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
+from quorumbook.cluster.services.markets.maker.house.offers import offered_leg
+from quorumbook.cluster.services.markets.maker.leg_values import LegValue
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
+from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from tests.support.markets import USDC
 
 NOW = 50

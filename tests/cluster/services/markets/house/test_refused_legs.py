@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
-from tests.cluster.markets.house.running_house import RunningHouse
-from tests.cluster.markets.resolvers.world import World, at, with_world
+from tests.cluster.services.markets.house.running_house import RunningHouse
+from tests.cluster.services.markets.resolvers.world import World, at, with_world
 
 pytestmark = pytest.mark.integration
 

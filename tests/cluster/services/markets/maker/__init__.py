@@ -1,1 +1,1 @@
-"""Tests of `cluster/markets/maker`."""
+"""Tests of `cluster/services/markets/maker`."""

@@ -11,10 +11,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.quoting import Group, Quoter
-from quorumbook.cluster.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
+from quorumbook.cluster.services.markets.maker.quoting import Group, Quoter
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.support.example_counts import FEWER
 from tests.support.markets import USDC, Exchange, file_of, nodes_in_process

@@ -5,11 +5,11 @@ from collections.abc import Iterator
 import msgspec
 import pytest
 
-from quorumbook.cluster.deploy import maker, resolvers
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.maker.wallet import maker_address
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.settlement.bound_vault import bound_vault
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.operations.deploy import maker, resolvers
+from quorumbook.cluster.services.markets.maker.wallet import maker_address
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from tests.support.markets import USDC, file_of
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -2,11 +2,11 @@
 
 import pytest
 
-from quorumbook.cluster.markets.directory import Directory
-from quorumbook.cluster.markets.maker.memory import Memory
-from quorumbook.cluster.markets.maker.quoting import Group, Quoter
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from tests.cluster.markets.maker.test_bound import Setup, markets_text
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.maker.memory import Memory
+from quorumbook.cluster.services.markets.maker.quoting import Group, Quoter
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from tests.cluster.services.markets.maker.test_bound import Setup, markets_text
 from tests.support.markets import USDC, Exchange, file_of, with_exchange
 
 pytestmark = pytest.mark.integration

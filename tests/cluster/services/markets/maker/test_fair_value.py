@@ -5,9 +5,9 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.markets.maker.prices import STEPS, Prices, chance
-from quorumbook.cluster.markets.maker_settings import maker_settings
-from quorumbook.cluster.markets.model import MarketsFileError, Rule
+from quorumbook.cluster.services.markets.maker.prices import STEPS, Prices, chance
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
 from tests.benchmarks.following import AHEAD, SAME_TIME, simulate
 from tests.support.markets import USDC, file_of
 

@@ -10,17 +10,17 @@ import pytest
 from aiohttp import web
 
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.markets.maker import running, spreads
-from quorumbook.cluster.markets.maker.ledger import read_ledger
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.source import Simulated
-from quorumbook.cluster.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.maker import running, spreads
+from quorumbook.cluster.services.markets.maker.ledger import read_ledger
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.source import Simulated
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from quorumbook.node.wallet.registration import NO_VAULT
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import CHAINLINK, World, at, now, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import CHAINLINK, World, at, now, with_world
 from tests.support.markets import USDC
 
 pytestmark = pytest.mark.integration

@@ -7,9 +7,16 @@ from pathlib import Path
 import pytest
 from aiohttp import web
 
-from tests.cluster.markets.maker.test_following import FOLLOW, JSON, Venue, answer, price_at, row
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, now, with_world
+from tests.cluster.services.markets.maker.test_following import (
+    FOLLOW,
+    JSON,
+    Venue,
+    answer,
+    price_at,
+    row,
+)
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, now, with_world
 from tests.support.markets import serving
 from tests.support.sports import EXAMPLES
 

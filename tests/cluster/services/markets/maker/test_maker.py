@@ -9,15 +9,15 @@ from typing import Any
 import pytest
 
 from quorumbook.client.wallet import KeyRegistry, Wallet
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker import maker, running
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.maker import MakerStatus
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-from quorumbook.cluster.markets.maker.running import make_markets
-from quorumbook.cluster.markets.maker.wallet import MakerKeys
-from quorumbook.cluster.output.failure import DeploymentError
-from quorumbook.cluster.venue.deposits import credit
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.deposits import credit
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker import maker, running
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
+from quorumbook.cluster.services.markets.maker.maker import MakerStatus
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.maker.running import make_markets
+from quorumbook.cluster.services.markets.maker.wallet import MakerKeys
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Scope, TimeInForce
 from quorumbook.node.wallet.registration import NO_VAULT

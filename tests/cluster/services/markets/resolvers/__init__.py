@@ -1,1 +1,1 @@
-"""Tests of `cluster/markets/resolvers`."""
+"""Tests of `cluster/services/markets/resolvers`."""

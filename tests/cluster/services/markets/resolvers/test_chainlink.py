@@ -13,15 +13,19 @@ from unittest.mock import patch
 import pytest
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.resolvers.findings import find_result
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, Reading, SourceFailedError
-from quorumbook.cluster.markets.resolvers.resolver import Resolver
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import parse_source
-from quorumbook.cluster.output.times import chain_time
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.output.times import chain_time
+from quorumbook.cluster.services.markets.model import Rule
+from quorumbook.cluster.services.markets.resolvers.findings import find_result
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    NotYetError,
+    Reading,
+    SourceFailedError,
+)
+from quorumbook.cluster.services.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import parse_source
 from quorumbook.contracts.providers.health import BY_URL
 from quorumbook.contracts.toolchain import missing
 from quorumbook.node.domain.terms import MarketState, Role

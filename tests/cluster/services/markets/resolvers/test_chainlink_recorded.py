@@ -12,9 +12,9 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
-from quorumbook.cluster.markets.resolvers.reading import Reading
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import parse_source
+from quorumbook.cluster.services.markets.resolvers.reading import Reading
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import parse_source
 
 pytestmark = pytest.mark.integration
 ROUNDS = {

@@ -11,20 +11,20 @@ from aiohttp import web
 
 from quorumbook.client.commands.resolving import Resolving
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.model import Rule
-from quorumbook.cluster.markets.resolvers.cases import Case
-from quorumbook.cluster.markets.resolvers.json_address import JsonReader
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.model import Rule
+from quorumbook.cluster.services.markets.resolvers.cases import Case
+from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.services.markets.resolvers.reading import (
     NoAnswerError,
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.safeguards import safeguarded
-from quorumbook.cluster.markets.source import JsonAddress
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import (
+from quorumbook.cluster.services.markets.safeguards import safeguarded
+from quorumbook.cluster.services.markets.source import JsonAddress
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import (
     CHAINLINK,
     HALF,
     NO,

@@ -9,10 +9,14 @@ from itertools import count
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.resolvers.json_address import BYTES_MAX, JsonReader
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, Reading, SourceFailedError
-from quorumbook.cluster.markets.source import JsonAddress, parse_source
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.services.markets.resolvers.json_address import BYTES_MAX, JsonReader
+from quorumbook.cluster.services.markets.resolvers.reading import (
+    NotYetError,
+    Reading,
+    SourceFailedError,
+)
+from quorumbook.cluster.services.markets.source import JsonAddress, parse_source
 from tests.support.markets import Handler, serving
 
 pytestmark = pytest.mark.integration

@@ -4,15 +4,15 @@ import json
 
 import pytest
 
-from quorumbook.cluster.markets.resolvers.json_fields import read_document, read_value
-from quorumbook.cluster.markets.resolvers.reading import (
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document, read_value
+from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
     NotYetError,
     SourceFailedError,
 )
-from quorumbook.cluster.markets.secret_addresses import comparable, public, without_keys
-from quorumbook.cluster.markets.source import JsonAddress, parse_source
+from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
+from quorumbook.cluster.services.markets.source import JsonAddress, parse_source
 
 AT = 1_798_812_000
 DAY = "https://a.example/{date}"

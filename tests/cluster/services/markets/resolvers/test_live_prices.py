@@ -8,13 +8,13 @@ from decimal import Decimal
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.catalogue import live_prices
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.live_prices import show_live_prices
-from quorumbook.cluster.markets.resolvers.sources import check_readable
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.test_trials import series
-from tests.cluster.markets.resolvers.world import CHAINLINK, YES, World, now, with_world
+from quorumbook.cluster.runtime.catalogue import live_prices
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.live_prices import show_live_prices
+from quorumbook.cluster.services.markets.resolvers.sources import check_readable
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.test_trials import series
+from tests.cluster.services.markets.resolvers.world import CHAINLINK, YES, World, now, with_world
 from tests.support.markets import file_of
 
 pytestmark = pytest.mark.slow

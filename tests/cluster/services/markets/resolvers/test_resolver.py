@@ -12,16 +12,16 @@ from aiohttp import web
 from nacl.signing import SigningKey
 
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.resolvers import json_address, resolver
-from quorumbook.cluster.markets.resolvers.findings import Finding
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
-from quorumbook.cluster.markets.resolvers.resolver import Resolver
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.source import Simulated, parse_source
-from quorumbook.cluster.venue.results import steps_for, take
+from quorumbook.cluster.runtime.venue.results import steps_for, take
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.resolvers import json_address, resolver
+from quorumbook.cluster.services.markets.resolvers.findings import Finding
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.services.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.source import Simulated, parse_source
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, ResolutionStage, Role
 from tests.support.markets import Exchange, file_of, serving, with_exchange

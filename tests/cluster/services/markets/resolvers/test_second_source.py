@@ -4,9 +4,16 @@ import pytest
 from aiohttp import web
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.markets.model import MarketsFileError
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import CHAINLINK, HALF, YES, World, now, with_world
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import (
+    CHAINLINK,
+    HALF,
+    YES,
+    World,
+    now,
+    with_world,
+)
 
 pytestmark = pytest.mark.integration
 JSON = 'json = "URL/{seconds}", value = "/price"'

@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.model import MarketsFileError, Rule
-from quorumbook.cluster.markets.resolvers.findings import find_result
-from quorumbook.cluster.markets.resolvers.reading import Reading
-from quorumbook.cluster.markets.resolvers.simulated import simulated_price
-from quorumbook.cluster.markets.resolvers.sources import (
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
+from quorumbook.cluster.services.markets.resolvers.findings import find_result
+from quorumbook.cluster.services.markets.resolvers.reading import Reading
+from quorumbook.cluster.services.markets.resolvers.simulated import simulated_price
+from quorumbook.cluster.services.markets.resolvers.sources import (
     CHAINS_VARIABLE,
     chain_urls,
     require_three_providers,
 )
-from quorumbook.cluster.markets.source import (
+from quorumbook.cluster.services.markets.source import (
     Chainlink,
     Simulated,
     check_source,

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.safeguards import with_safeguards
-from tests.cluster.markets.resolvers.world import CHAINLINK, World, at, with_world
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.safeguards import with_safeguards
+from tests.cluster.services.markets.resolvers.world import CHAINLINK, World, at, with_world
 
 pytestmark = pytest.mark.integration
 

@@ -5,11 +5,11 @@ import json
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.catalogue.tables import Kind, write_entry
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.metrics import ResolverMetrics
+from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.metrics import ResolverMetrics
 from quorumbook.node.domain.terms import MarketState
-from tests.cluster.markets.resolvers.world import (
+from tests.cluster.services.markets.resolvers.world import (
     CHAINLINK,
     FEED,
     HALF,

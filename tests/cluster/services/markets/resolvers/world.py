@@ -14,19 +14,19 @@ from typing import Any
 from aiohttp import web
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.catalogue.tables import Entry, Subjects
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.importing import plan_import, run_import
-from quorumbook.cluster.markets.observations import Observations
-from quorumbook.cluster.markets.resolvers.publishing import CataloguePublisher
-from quorumbook.cluster.markets.resolvers.resolver import Resolver
-from quorumbook.cluster.markets.resolvers.sources import Sources, chain_urls
-from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from quorumbook.cluster.output.times import at_text
+from quorumbook.cluster.runtime.catalogue.tables import Entry, Subjects
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.importing import plan_import, run_import
+from quorumbook.cluster.services.markets.observations import Observations
+from quorumbook.cluster.services.markets.resolvers.publishing import CataloguePublisher
+from quorumbook.cluster.services.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain_urls
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain.terms import MarketState, Role
-from tests.cluster.markets.resolvers.fast_time import BEGINS, run_fast
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS, run_fast
 from tests.support.markets import Exchange, file_of, nodes_in_process
 
 FEED, UPTIME = "0x" + "fe" * 20, "0x" + "5e" * 20

@@ -3,12 +3,12 @@
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.markets.resolvers.fixture_requests import PastDays, fixtures_by_id
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.sports.fixture_requests import PastDays, fixtures_by_id
 from quorumbook.node.domain.terms import MarketState
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import NO, YES, World, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import NO, YES, World, with_world
 from tests.support.league import BY_ID, SOURCE, League, game
 
 pytestmark = pytest.mark.slow

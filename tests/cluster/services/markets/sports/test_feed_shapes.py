@@ -5,15 +5,15 @@ from itertools import permutations
 import orjson
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.matches.addresses import DAY_NS, urls_around
-from quorumbook.cluster.markets.matches.duplicates import by_id
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.fixture_fields import NO_ID, read_fixtures
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
-from tests.cluster.markets.matches.test_settings import ENTRY, MANUAL, fixture
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.sports.addresses import DAY_NS, urls_around
+from quorumbook.cluster.services.markets.sports.duplicates import by_id
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_fields import NO_ID, read_fixtures
+from tests.cluster.services.markets.sports.test_settings import ENTRY, MANUAL, fixture
 from tests.support.markets import file_of
 from tests.support.sports import EXAMPLES
 

@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.listing import Listing, describe
-from quorumbook.cluster.markets.match_listing import as_described
-from quorumbook.cluster.markets.texts import CatalogueAccess
-from tests.cluster.markets.matches.test_make_up_games import FIRST, NBA
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.listing import Listing, describe
+from quorumbook.cluster.services.markets.sports.match_listing import as_described
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from tests.cluster.services.markets.sports.test_make_up_games import FIRST, NBA
 from tests.support.web.event_loop import in_event_loop
 
 

@@ -7,18 +7,18 @@ from pathlib import Path
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.maker.metrics import MakerMetrics
-from quorumbook.cluster.markets.maker.odds_feed import current_pairings
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.fixture_requests import coming_fixtures
-from quorumbook.cluster.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
+from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, TimeInForce
-from tests.cluster.markets.matches.test_outside_odds import FAVOURITE, Board
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.sports.test_outside_odds import FAVOURITE, Board
 from tests.support.league import ODDS, SOURCE, League, game
 from tests.support.markets import USDC
 from tests.support.sports import EXAMPLES, TOKEN, Game, Provider, State, with_keys

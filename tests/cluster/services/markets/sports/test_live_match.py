@@ -8,10 +8,10 @@ import pytest
 from click.testing import CliRunner
 from websockets.sync.client import connect
 
-from quorumbook.cluster.commands.maker import odds
-from quorumbook.cluster.output.times import at_text
-from tests.cluster.markets.matches.test_weekend import providing
-from tests.cluster.markets.test_up_markets import started
+from quorumbook.cluster.cli.commands.maker import odds
+from quorumbook.cluster.runtime.output.times import at_text
+from tests.cluster.services.markets.sports.test_weekend import providing
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.league import ODDS, SOURCE, League, game
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

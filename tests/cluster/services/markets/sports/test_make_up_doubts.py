@@ -8,17 +8,17 @@ import orjson
 import pytest
 
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets.directory import Listed
-from quorumbook.cluster.markets.matches.duplicates import by_id
-from quorumbook.cluster.markets.matches.fixture import HOME, Fixture, Status
-from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
-from quorumbook.cluster.markets.resolvers.fixtures import FixtureRounds
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from quorumbook.cluster.markets.resolvers.match_results import MatchResults
-from quorumbook.cluster.markets.resolvers.past_lists import PastLists
-from quorumbook.cluster.markets.resolvers.reading import NotYetError, SourceFailedError
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from tests.cluster.markets.matches.test_make_up_games import FIRST, NBA, other
+from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, SourceFailedError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.duplicates import by_id
+from quorumbook.cluster.services.markets.sports.fixture import HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.cluster.services.markets.sports.fixtures import FixtureRounds
+from quorumbook.cluster.services.markets.sports.match_results import MatchResults
+from quorumbook.cluster.services.markets.sports.past_lists import PastLists
+from tests.cluster.services.markets.sports.test_make_up_games import FIRST, NBA, other
 from tests.support.league import SOURCE, game
 from tests.support.markets import file_of
 from tests.support.web.event_loop import in_event_loop

@@ -6,16 +6,16 @@ from datetime import datetime
 import pytest
 
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.matches.make_ups import SeparateGames, replacement
-from quorumbook.cluster.markets.model import HOUR_NS
-from quorumbook.cluster.markets.resolvers.resolver import Resolver
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.resolvers.resolver import Resolver
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.cluster.services.markets.sports.make_ups import SeparateGames, replacement
 from quorumbook.node.domain.terms import MarketState
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import HALF, NO, World, at, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import HALF, NO, World, at, with_world
 from tests.support.league import BY_ID, SOURCE, League, game
 from tests.support.sports import EXAMPLES
 

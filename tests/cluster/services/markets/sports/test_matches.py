@@ -10,16 +10,16 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.markets import listing
-from quorumbook.cluster.markets.file import MarketsFile
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets import listing
+from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
 from quorumbook.node.domain.terms import Intent, MarketState, Role
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.test_resolver import figure
-from tests.cluster.markets.resolvers.world import World, now, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.test_resolver import figure
+from tests.cluster.services.markets.resolvers.world import World, now, with_world
 from tests.support.markets import USDC
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, _team, settings
 

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.memory import Memory
-from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.matches.odds_rules import SourceRules, parse_source_rules
-from quorumbook.cluster.markets.model import MarketsFileError
-from tests.cluster.markets.matches.test_outside_odds import Board
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.memory import Memory
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.cluster.services.markets.sports.odds_rules import SourceRules, parse_source_rules
+from tests.cluster.services.markets.sports.test_outside_odds import Board
 from tests.support.league import ODDS, SOURCE, game
 from tests.support.sports import EXAMPLES
 

@@ -10,16 +10,16 @@ import orjson
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.odds_feed import current_pairings
-from quorumbook.cluster.markets.maker.odds_lines import read_lines
-from quorumbook.cluster.markets.maker.outside_books import OutsideBooks
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from tests.cluster.markets.house.running_house import RunningHouse
-from tests.cluster.markets.matches.test_outside_odds import best, document
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, at, now, with_world
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
+from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
+from quorumbook.cluster.services.markets.sports.outside_books import OutsideBooks
+from tests.cluster.services.markets.house.running_house import RunningHouse
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.sports.test_outside_odds import best, document
 from tests.support.league import SOURCE
 from tests.support.sports import EXAMPLES
 

@@ -6,16 +6,16 @@ from typing import Any
 import orjson
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.maker.odds_board import OddsBoard
-from quorumbook.cluster.markets.maker.odds_lines import read_lines
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
 from quorumbook.node.domain.terms import Intent, TimeInForce
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
 from tests.support.league import ODDS, SOURCE, League, game
 from tests.support.markets import USDC, file_of
 from tests.support.sports import EXAMPLES

@@ -6,23 +6,29 @@ from pathlib import Path
 import pytest
 from aiohttp import web
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.curves import exclusive_curves, single_curve
-from quorumbook.cluster.markets.maker.ladder import Grid, bids
-from quorumbook.cluster.markets.maker.ledger import Ledger
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.maker.odds_board import FairValue
-from quorumbook.cluster.markets.maker.odds_feed import current_pairings
-from quorumbook.cluster.markets.maker.odds_lines import read_lines
-from quorumbook.cluster.markets.maker.odds_quotes import odds_changes
-from quorumbook.cluster.markets.maker.spreads import Stake
-from quorumbook.cluster.markets.maker_settings import MakerSettings
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.curves import exclusive_curves, single_curve
+from quorumbook.cluster.services.markets.maker.ladder import Grid, bids
+from quorumbook.cluster.services.markets.maker.ledger import Ledger
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.maker.spreads import Stake
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.sports.odds_board import FairValue
+from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
+from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
+from quorumbook.cluster.services.markets.sports.odds_quotes import odds_changes
 from quorumbook.node.domain.terms import Intent, TimeInForce
-from tests.cluster.markets.matches.test_outside_odds import FAVOURITE, Board, best, document, start
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, at, with_world
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, at, with_world
+from tests.cluster.services.markets.sports.test_outside_odds import (
+    FAVOURITE,
+    Board,
+    best,
+    document,
+    start,
+)
 from tests.support.league import ODDS, SOURCE, League, game
 from tests.support.markets import USDC, file_of
 from tests.support.sports import EXAMPLES, settings

@@ -3,13 +3,13 @@
 import orjson
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status
-from quorumbook.cluster.markets.matches.stale_answers import BelievedFixtures
-from quorumbook.cluster.markets.model import HOUR_NS
-from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from tests.cluster.markets.matches.test_settings import MANUAL, fixture
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.model import HOUR_NS
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from tests.cluster.services.markets.sports.test_settings import MANUAL, fixture
 from tests.support.sports import EXAMPLES
 
 TEAMS = {"id": 1, "name": "Owls"}, {"id": 2, "name": "Foxes"}

@@ -3,13 +3,13 @@
 import orjson
 import pytest
 
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.funding import cash_needed
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.model import MarketsFileError
-from quorumbook.cluster.markets.resolvers.fixture_fields import read_fixtures
-from quorumbook.cluster.markets.resolvers.json_fields import read_document
-from quorumbook.cluster.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
+from quorumbook.cluster.services.markets.model import MarketsFileError
+from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from tests.support.markets import USDC, file_of
 from tests.support.paths import ROOT

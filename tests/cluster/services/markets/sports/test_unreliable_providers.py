@@ -9,15 +9,17 @@ import pytest
 from aiohttp import web
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.markets.matches.fixture import Fixture, Status, Team
-from quorumbook.cluster.markets.resolvers.reading import ContradictionError
-from quorumbook.cluster.markets.resolvers.second_provider import SecondProvider
-from quorumbook.cluster.markets.resolvers.sources import Sources
-from quorumbook.cluster.markets.scheduler import Scheduler
-from quorumbook.cluster.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
+from quorumbook.cluster.services.markets.resolvers.reading import ContradictionError
+from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.scheduler import Scheduler
+from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.cluster.services.markets.sports.second_provider import SecondProvider
 from quorumbook.node.domain.terms import Intent, MarketState
 from tests.benchmarks.recorded_matches import read_recording, replay
-from tests.cluster.markets.matches.test_matches import (  # noqa: F401 - `_tokens` is a fixture
+from tests.cluster.services.markets.resolvers.fast_time import BEGINS
+from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.sports.test_matches import (  # noqa: F401 - `_tokens` is a fixture
     AWAY,
     FOOTBALL,
     HOME,
@@ -25,9 +27,7 @@ from tests.cluster.markets.matches.test_matches import (  # noqa: F401 - `_token
     Season,
     _tokens,
 )
-from tests.cluster.markets.matches.test_results import football
-from tests.cluster.markets.resolvers.fast_time import BEGINS
-from tests.cluster.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.sports.test_results import football
 from tests.support.markets import USDC, serving
 from tests.support.sports import Game, State, settings
 

@@ -14,10 +14,10 @@ import pytest
 from aiohttp import web
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.local.side_processes import found
-from quorumbook.cluster.venue.clients import read, trade
+from quorumbook.cluster.runtime.local.side_processes import found
+from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
-from tests.cluster.markets.test_up_markets import started
+from tests.cluster.services.markets.test_up_markets import started
 from tests.support.league import League
 from tests.support.markets import USDC, serving
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, settings

@@ -5,8 +5,8 @@ import json
 
 import pytest
 
-from quorumbook.cluster.catalogue.webhook import is_of_chat
-from quorumbook.cluster.moderation.chat import message_for, post
+from quorumbook.cluster.runtime.catalogue.webhook import is_of_chat
+from quorumbook.cluster.services.play.moderation.chat import message_for, post
 from tests.support.web_server import Act, answers, sends, web_server
 
 TEXT = "@everyone <@&12> <!channel>\n[a](b) *x*"

@@ -10,11 +10,17 @@ from nacl.signing import SigningKey
 
 from quorumbook.client import Client, NotConnectedError
 from quorumbook.client.history.database import DatabaseError, open_database
-from quorumbook.cluster.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request
-from quorumbook.cluster.catalogue.store import Store
-from quorumbook.cluster.moderation.jobs import Action, Job, NotYetError, RequestError, run_requests
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER, Request
+from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
+from quorumbook.cluster.services.play.moderation.jobs import (
+    Action,
+    Job,
+    NotYetError,
+    RequestError,
+    run_requests,
+)
 
 
 @pytest.fixture

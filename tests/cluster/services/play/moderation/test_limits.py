@@ -6,15 +6,20 @@ from collections.abc import Iterator
 import pytest
 
 from quorumbook.client.history.database import Database, Transaction
-from quorumbook.cluster.catalogue import moderation_tables as tables
-from quorumbook.cluster.catalogue import play_tables
-from quorumbook.cluster.catalogue.moderation_tables import FOUNDER, Request
-from quorumbook.cluster.catalogue.questions import NewQuestion
-from quorumbook.cluster.catalogue.webhook import read_webhook, set_webhook
-from quorumbook.cluster.web.http.problems import Problem
-from quorumbook.cluster.web.members import allowances
-from quorumbook.cluster.web.members.changes import Change, Target, change_member, take_gift_back
-from tests.cluster.play.test_names_and_codes import database, wallet
+from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
+from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER, Request
+from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
+from quorumbook.cluster.runtime.catalogue.webhook import read_webhook, set_webhook
+from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.members import allowances
+from quorumbook.cluster.services.web.members.changes import (
+    Change,
+    Target,
+    change_member,
+    take_gift_back,
+)
+from tests.cluster.services.play.test_names_and_codes import database, wallet
 
 __all__ = ["database"]
 GRANT = 7

@@ -9,10 +9,10 @@ import pytest
 
 from quorumbook.client.history import sqlite
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.catalogue.member_tables import set_state
-from quorumbook.cluster.moderation.top_up import read_holdings
-from quorumbook.cluster.web.members import listing
-from quorumbook.cluster.web.members.partners import Partner, find_partners
+from quorumbook.cluster.runtime.catalogue.member_tables import set_state
+from quorumbook.cluster.services.play.moderation.top_up import read_holdings
+from quorumbook.cluster.services.web.members import listing
+from quorumbook.cluster.services.web.members.partners import Partner, find_partners
 from tests.support.history.many_members import WORK, fill
 
 pytestmark = pytest.mark.integration

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 from PIL import Image
 
-from quorumbook.cluster.local.process_table import lock_owner
-from tests.cluster.moderation.test_questions import bet, cash, exchange, moderator
-from tests.cluster.play.test_members import account, buy, change, leaders, new_market
+from quorumbook.cluster.runtime.local.process_table import lock_owner
+from tests.cluster.services.play.moderation.test_questions import bet, cash, exchange, moderator
+from tests.cluster.services.play.test_members import account, buy, change, leaders, new_market
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator, soon
 from tests.support.web.play_exchange import PlayExchange

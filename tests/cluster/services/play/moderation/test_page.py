@@ -10,10 +10,10 @@ from PIL import Image
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Route, expect
 
-from tests.cluster.moderation.test_questions import bet, cash
-from tests.cluster.play.test_members import account, change
-from tests.cluster.play.test_page import WIDTH, Phone
-from tests.cluster.web.test_page import chromium
+from tests.cluster.services.play.moderation.test_questions import bet, cash
+from tests.cluster.services.play.test_members import account, change
+from tests.cluster.services.play.test_page import WIDTH, Phone
+from tests.cluster.services.web.test_page import chromium
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator

@@ -14,14 +14,14 @@ import pytest
 from click.testing import CliRunner
 from PIL import Image
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.catalogue.moderation_tables import set_role
-from quorumbook.cluster.deploy.play import start_granter
-from quorumbook.cluster.local.process_table import signal_lock_holder
-from quorumbook.cluster.local.side_processes import lock_file, running
-from quorumbook.cluster.service.probe import OK
-from quorumbook.cluster.venue.clients import read, trade
-from quorumbook.cluster.web.app import OPERATIONS
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.operations.deploy.play import start_granter
+from quorumbook.cluster.runtime.catalogue.moderation_tables import set_role
+from quorumbook.cluster.runtime.local.process_table import signal_lock_holder
+from quorumbook.cluster.runtime.local.side_processes import lock_file, running
+from quorumbook.cluster.runtime.service.probe import OK
+from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.services.web.app import OPERATIONS
 from quorumbook.node.domain.terms import ResolutionStage
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator, soon, tables_of

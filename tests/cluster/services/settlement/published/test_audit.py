@@ -15,14 +15,14 @@ import pytest
 from msgspec.structs import replace
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.published.audit import Audit, SavedAudit
-from quorumbook.cluster.settlement.published.following import Follower
-from quorumbook.cluster.settlement.settler.checked_files import read_checked
-from quorumbook.cluster.settlement.state_tree import root_ledger
-from tests.cluster.settlement.published.vaults import ALICE, BOB, A, B, Exchange, T, trade
-from tests.cluster.settlement.test_exits import USDC
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.published.audit import Audit, SavedAudit
+from quorumbook.cluster.services.settlement.published.following import Follower
+from quorumbook.cluster.services.settlement.settler.checked_files import read_checked
+from quorumbook.cluster.services.settlement.state_tree import root_ledger
+from tests.cluster.services.settlement.published.vaults import ALICE, BOB, A, B, Exchange, T, trade
+from tests.cluster.services.settlement.test_exits import USDC
 from tests.support.free_ports import free_ports
 from tests.support.settlement.rpc_provider import refused
 from tests.support.waiting import wait_until

@@ -7,11 +7,11 @@ from typing import Any, Final
 
 import pytest
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload
-from tests.cluster.settlement.published.vaults import ALICE, THIEF, A, Exchange, trade
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_vault_version_2 import balance
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload
+from tests.cluster.services.settlement.published.vaults import ALICE, THIEF, A, Exchange, trade
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_vault_version_2 import balance
 from tests.support.settlement.rpc_provider import CannedResponse, refused
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_wallet import VaultWallet
-from quorumbook.cluster.settlement.state_tree.leaves import PAIRS_MAX
-from tests.cluster.settlement.published.vaults import (
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
+from quorumbook.cluster.services.settlement.state_tree.leaves import PAIRS_MAX
+from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
     GUARDIAN,
@@ -23,9 +23,9 @@ from tests.cluster.settlement.published.vaults import (
     T,
     trade,
 )
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_key_rotation import Operators
-from tests.cluster.settlement.test_vault_version_2 import balance, signed
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_key_rotation import Operators
+from tests.cluster.services.settlement.test_vault_version_2 import balance, signed
 from tests.support.settlement.root_vault import RootVault
 from tests.support.settlement.rpc_provider import refused
 

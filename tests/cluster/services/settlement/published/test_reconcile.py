@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.reconciling import reconcile_vault, reconcile_venue
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.reconciling import reconcile_vault, reconcile_venue
 from tests.support.settlement.root_settlers import RootSettlers, quiet_chain
 from tests.support.waiting import eventually
 

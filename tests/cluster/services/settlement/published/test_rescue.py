@@ -7,14 +7,22 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.procedures import paying_everybody, payment_plan, proof_files
-from quorumbook.cluster.settlement.published.batches import show_nothing
-from quorumbook.cluster.settlement.state_tree.leaves import PAIRS_MAX, AccountLeaf, PoolLeaf
-from tests.cluster.settlement.published.test_exits import held
-from tests.cluster.settlement.published.vaults import (
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.services.settlement.procedures import (
+    paying_everybody,
+    payment_plan,
+    proof_files,
+)
+from quorumbook.cluster.services.settlement.published.batches import show_nothing
+from quorumbook.cluster.services.settlement.state_tree.leaves import (
+    PAIRS_MAX,
+    AccountLeaf,
+    PoolLeaf,
+)
+from tests.cluster.services.settlement.published.test_exits import held
+from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
     GUARDIAN,
@@ -26,8 +34,8 @@ from tests.cluster.settlement.published.vaults import (
     T,
     trade,
 )
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_vault_version_2 import balance
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_vault_version_2 import balance
 from tests.support.settlement.development_chain import running
 from tests.support.settlement.rpc_provider import refused
 

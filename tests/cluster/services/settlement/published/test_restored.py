@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.vault_chain import ChainError
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.procedures.restored import (
+from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.procedures.restored import (
     UnknownBatch,
     compare_with_vault,
     require_current,
 )
-from quorumbook.cluster.settlement.reconciling import Difference, compare_with_published
-from quorumbook.cluster.settlement.settler.venue_client import VenueBooks
+from quorumbook.cluster.services.settlement.reconciling import Difference, compare_with_published
+from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
 from tests.support.settlement.root_settlers import RootSettlers, quiet_chain
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -10,17 +10,21 @@ import pytest
 from click.testing import CliRunner
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.app import app
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.local.processes import stop_all, stop_nodes
-from quorumbook.cluster.local.side_processes import stop_side_processes
-from quorumbook.cluster.settlement.account_check import compare_accounts
-from quorumbook.cluster.settlement.bound_vault import await_settled, settler_file
-from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write
+from quorumbook.cluster.cli.app import app
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.runtime.local.processes import stop_all, stop_nodes
+from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
+from quorumbook.cluster.services.settlement.account_check import compare_accounts
+from quorumbook.cluster.services.settlement.bound_vault import await_settled, settler_file
+from quorumbook.cluster.services.settlement.state_tree.root_payload import (
+    Payment,
+    RootPayload,
+    write,
+)
 from quorumbook.node.wallet.keccak import keccak
-from tests.cluster.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_exits import DAY, USDC
 from tests.support.exchanges import Operators
 from tests.support.monitoring.background_trading import prepare
 from tests.support.monitoring.settlement_faults import SETTLERS, BoundVault

@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain import price_proposals, wallet
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from tests.cluster.settlement.published.vaults import (
+from quorumbook.cluster.runtime.chain import price_proposals, wallet
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
     GUARDIAN,
@@ -17,8 +17,8 @@ from tests.cluster.settlement.published.vaults import (
     T,
     trade,
 )
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_vault_version_2 import balance
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_vault_version_2 import balance
 from tests.support.settlement.rpc_provider import refused
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.web3_chain import Web3Chain
-from quorumbook.cluster.settlement.published.audit import Audit
-from quorumbook.cluster.settlement.published.rebuilding import rebuilt
-from tests.cluster.settlement.published.vaults import (
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.cluster.services.settlement.published.audit import Audit
+from quorumbook.cluster.services.settlement.published.rebuilding import rebuilt
+from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
     GUARDIAN,
@@ -23,11 +23,16 @@ from tests.cluster.settlement.published.vaults import (
     T,
     trade,
 )
-from tests.cluster.settlement.test_exits import DAY, USDC
-from tests.cluster.settlement.test_settle_calldata import ENCODINGS, calldata, deploy_relay, send
-from tests.cluster.settlement.test_theft_runbook import Responders, runbook
-from tests.cluster.settlement.test_undo import take_back
-from tests.cluster.settlement.test_vault_version_2 import balance
+from tests.cluster.services.settlement.test_exits import DAY, USDC
+from tests.cluster.services.settlement.test_settle_calldata import (
+    ENCODINGS,
+    calldata,
+    deploy_relay,
+    send,
+)
+from tests.cluster.services.settlement.test_theft_runbook import Responders, runbook
+from tests.cluster.services.settlement.test_undo import take_back
+from tests.cluster.services.settlement.test_vault_version_2 import balance
 
 pytestmark = pytest.mark.integration
 

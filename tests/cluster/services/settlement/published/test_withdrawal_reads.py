@@ -7,13 +7,13 @@ from typing import Any, Final
 import pytest
 from web3 import Web3
 
-from quorumbook.cluster.chain import wallet, withdrawal_index, withdrawal_queue
-from quorumbook.cluster.chain.payload import Payload
-from quorumbook.cluster.chain.steps import run
-from quorumbook.cluster.chain.vault_reader import open_vault
-from quorumbook.cluster.chain.withdrawal_index import WithdrawalIndex
+from quorumbook.cluster.runtime.chain import wallet, withdrawal_index, withdrawal_queue
+from quorumbook.cluster.runtime.chain.payload import Payload
+from quorumbook.cluster.runtime.chain.steps import run
+from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.withdrawal_index import WithdrawalIndex
 from quorumbook.contracts.node_provider import NodeProvider
-from tests.cluster.settlement.published.vaults import THIEF, A, B, Exchange, T
+from tests.cluster.services.settlement.published.vaults import THIEF, A, B, Exchange, T
 from tests.support.settlement.rpc_provider import refused
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]

@@ -9,18 +9,22 @@ from unittest.mock import patch
 
 from msgspec.structs import astuple, replace
 
-from quorumbook.cluster.chain import wallet
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.chain.vault_chain import Header
-from quorumbook.cluster.chain.vault_wallet import opened
-from quorumbook.cluster.settlement.state_tree.difference import Difference
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, write
+from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.runtime.chain.vault_chain import Header
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
+from quorumbook.cluster.services.settlement.state_tree.difference import Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.root_payload import (
+    Payment,
+    RootPayload,
+    write,
+)
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak
-from tests.cluster.settlement.test_exits import DAY, USDC, Owner, account_of
-from tests.cluster.settlement.test_vault_version_2 import signed
+from tests.cluster.services.settlement.test_exits import DAY, USDC, Owner, account_of
+from tests.cluster.services.settlement.test_vault_version_2 import signed
 from tests.support.settlement.root_vault import RootVault
 from tests.support.settlement.rpc_provider import Provider
 

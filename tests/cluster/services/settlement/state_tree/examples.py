@@ -4,9 +4,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from quorumbook.cluster.settlement.state_tree.difference import Difference
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.tree import StateTree
+from quorumbook.cluster.services.settlement.state_tree.difference import Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 
 CREDITED = {2: 1_000_000, 3: 1_000_000}
 WITHDRAWN = 500

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from eth_abi.abi import encode
 
-from quorumbook.cluster.settlement.ledger.ledger import Ledger
+from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
 from quorumbook.node.wallet.keccak import keccak
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.payload import (
+from quorumbook.cluster.runtime.chain.payload import (
     MarketMoved,
     Payload,
     Payout,
@@ -14,15 +14,15 @@ from quorumbook.cluster.chain.payload import (
     PoolMoved,
     read,
 )
-from quorumbook.cluster.chain.vault_chain import DEPOSITED, RETURNED, RefusedError
-from quorumbook.cluster.settlement.state_tree.encoding import decode, encode
-from quorumbook.cluster.settlement.state_tree.netting import Netting
-from quorumbook.cluster.settlement.state_tree.solvency import check_solvency
-from quorumbook.cluster.settlement.state_tree.tree import rebuild
+from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED, RETURNED, RefusedError
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode, encode
+from quorumbook.cluster.services.settlement.state_tree.netting import Netting
+from quorumbook.cluster.services.settlement.state_tree.solvency import check_solvency
+from quorumbook.cluster.services.settlement.state_tree.tree import rebuild
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Intent
-from tests.cluster.settlement.state_tree.reference import root_of
+from tests.cluster.services.settlement.state_tree.reference import root_of
 from tests.support.commands import basic as c
 from tests.support.commands.accounts import WithdrawRequest
 from tests.support.commands.lifecycle import Convert, EventResolve

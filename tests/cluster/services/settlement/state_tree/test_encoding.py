@@ -4,11 +4,11 @@ from random import Random
 
 import pytest
 
-from quorumbook.cluster.settlement.state_tree.chunks import CHUNK_MAX, Body, cut, join
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
-from quorumbook.cluster.settlement.state_tree.encoding import decode, encode
-from quorumbook.cluster.settlement.state_tree.tree import rebuild
-from tests.cluster.settlement.state_tree.examples import FIRST, first_tree, second
+from quorumbook.cluster.services.settlement.state_tree.chunks import CHUNK_MAX, Body, cut, join
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode, encode
+from quorumbook.cluster.services.settlement.state_tree.tree import rebuild
+from tests.cluster.services.settlement.state_tree.examples import FIRST, first_tree, second
 
 ROOM = CHUNK_MAX - 18
 

@@ -6,16 +6,16 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain import payload
-from quorumbook.cluster.chain.payload import NO_FALLBACK, Payload, PoolBegun
-from quorumbook.cluster.chain.vault_chain import Header, RefusedError, VaultSettings
-from quorumbook.cluster.settlement.state_tree.difference import DataError
-from quorumbook.cluster.settlement.state_tree.encoding import decode, encode
-from quorumbook.cluster.settlement.state_tree.leaves import OPEN, pool_leaf
-from quorumbook.cluster.settlement.state_tree.root_ledger import RootLedger, SealedBatch
-from quorumbook.cluster.settlement.state_tree.state import State
-from quorumbook.cluster.settlement.state_tree.tree import StateTree, rebuild
-from tests.cluster.settlement.state_tree.examples import FIRST, first_tree, second
+from quorumbook.cluster.runtime.chain import payload
+from quorumbook.cluster.runtime.chain.payload import NO_FALLBACK, Payload, PoolBegun
+from quorumbook.cluster.runtime.chain.vault_chain import Header, RefusedError, VaultSettings
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode, encode
+from quorumbook.cluster.services.settlement.state_tree.leaves import OPEN, pool_leaf
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import RootLedger, SealedBatch
+from quorumbook.cluster.services.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.tree import StateTree, rebuild
+from tests.cluster.services.settlement.state_tree.examples import FIRST, first_tree, second
 
 TERMS = VaultSettings(1, bytes(20), (1).to_bytes(20, "big"), 1, (), 1, version=3, revision=3)
 BEGUN = Payload(begun=(PoolBegun(0, (1,)), PoolBegun(0, (2, 3))), fallbacks=((1, 9_800), (2, 0)))

@@ -6,28 +6,32 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.chain.payload import Payload, read
-from quorumbook.cluster.chain.typed_data import entry_hash
-from quorumbook.cluster.chain.vault_chain import (
+from quorumbook.cluster.runtime.chain.payload import Payload, read
+from quorumbook.cluster.runtime.chain.typed_data import entry_hash
+from quorumbook.cluster.runtime.chain.vault_chain import (
     DEPOSITED,
     Entry,
     Header,
     RefusedError,
     VaultSettings,
 )
-from quorumbook.cluster.settlement.state_tree import root_payload
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
-from quorumbook.cluster.settlement.state_tree.encoding import decode
-from quorumbook.cluster.settlement.state_tree.root_ledger import (
+from quorumbook.cluster.services.settlement.state_tree import root_payload
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import decode
+from quorumbook.cluster.services.settlement.state_tree.root_ledger import (
     RootLedger,
     SealedBatch,
     is_whole_state_due,
 )
-from quorumbook.cluster.settlement.state_tree.root_payload import Payment, RootPayload, Undo
-from quorumbook.cluster.settlement.state_tree.solvency import Solvency, check_solvency
-from quorumbook.cluster.settlement.state_tree.state import State
+from quorumbook.cluster.services.settlement.state_tree.root_payload import (
+    Payment,
+    RootPayload,
+    Undo,
+)
+from quorumbook.cluster.services.settlement.state_tree.solvency import Solvency, check_solvency
+from quorumbook.cluster.services.settlement.state_tree.state import State
 from quorumbook.node.domain.limits import Limit
-from tests.cluster.settlement.state_tree.test_against_ledger import Exchange
+from tests.cluster.services.settlement.state_tree.test_against_ledger import Exchange
 from tests.support.commands import basic as c
 from tests.support.commands.lifecycle import EventResolve
 

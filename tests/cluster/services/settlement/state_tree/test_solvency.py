@@ -5,14 +5,14 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.solvency import (
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.solvency import (
     Owed,
     Solvency,
     SolvencyError,
     check_solvency,
 )
-from tests.cluster.settlement.state_tree.examples import (
+from tests.cluster.services.settlement.state_tree.examples import (
     CREDITED,
     FIRST,
     WITHDRAWN,

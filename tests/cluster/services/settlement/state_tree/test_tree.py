@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
-from quorumbook.cluster.settlement.state_tree.difference import DataError, Difference
-from quorumbook.cluster.settlement.state_tree.encoding import encode
-from quorumbook.cluster.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
-from quorumbook.cluster.settlement.state_tree.merkle import MerkleTree, root_from
-from quorumbook.cluster.settlement.state_tree.tree import Proof, rebuild
-from tests.cluster.settlement.state_tree.examples import FIRST, first_tree, second
-from tests.cluster.settlement.state_tree.reference import fold, root_of
+from quorumbook.cluster.runtime.chain.payload import MarketMoved, Payload, PoolBegun, PoolMoved
+from quorumbook.cluster.services.settlement.state_tree.difference import DataError, Difference
+from quorumbook.cluster.services.settlement.state_tree.encoding import encode
+from quorumbook.cluster.services.settlement.state_tree.leaves import AccountLeaf, PoolLeaf
+from quorumbook.cluster.services.settlement.state_tree.merkle import MerkleTree, root_from
+from quorumbook.cluster.services.settlement.state_tree.tree import Proof, rebuild
+from tests.cluster.services.settlement.state_tree.examples import FIRST, first_tree, second
+from tests.cluster.services.settlement.state_tree.reference import fold, root_of
 from tests.support.settlement.publisher import Publisher
 
 

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 import pytest
 
-from tests.cluster.web.test_crowd import Site
+from tests.cluster.services.web.test_crowd import Site
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.league import LocalLeague, local_league

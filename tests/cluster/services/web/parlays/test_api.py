@@ -14,12 +14,12 @@ import pytest
 from mcp_types import ElicitResult
 
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
-from quorumbook.cluster.web.login.logins import CLOCK_MS_MAX
-from quorumbook.cluster.web.retries.shared_requests import READ_SECONDS
-from tests.cluster.web.parlays.conftest import Bookmaker
-from tests.cluster.web.test_crowd import trade
-from tests.cluster.web.test_polymarket_api import Program, channel
-from tests.cluster.web.test_typescript_client import compile_program, package, project, run
+from quorumbook.cluster.services.web.login.logins import CLOCK_MS_MAX
+from quorumbook.cluster.services.web.retries.shared_requests import READ_SECONDS
+from tests.cluster.services.web.parlays.conftest import Bookmaker
+from tests.cluster.services.web.test_crowd import trade
+from tests.cluster.services.web.test_polymarket_api import Program, channel
+from tests.cluster.services.web.test_typescript_client import compile_program, package, project, run
 from tests.support.agents.conversation import in_process
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until

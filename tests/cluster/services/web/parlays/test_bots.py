@@ -19,12 +19,12 @@ from mcp_types import ElicitResult
 from quorumbook import ApiError, SyncWebClient
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.web.answers import AccountSnapshot, AccountUpdate
-from quorumbook.cluster.load.demonstration import free_base_port
-from quorumbook.cluster.markets.file import read_markets_file
-from quorumbook.cluster.markets.maker.maker import Maker, MakerStatus
-from quorumbook.cluster.markets.maker.odds_feed import current_pairings
-from tests.cluster.markets.resolvers.world import now, running_world
-from tests.cluster.web.parlays.conftest import MATCHES, Bookmaker
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
+from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
+from tests.cluster.services.markets.resolvers.world import now, running_world
+from tests.cluster.services.web.parlays.conftest import MATCHES, Bookmaker
 from tests.support.agents.conversation import in_process
 from tests.support.league import SOURCE
 from tests.support.markets import USDC

@@ -1,0 +1,1 @@
+"""The demonstration, load tests and the rehearsal of a launch."""

@@ -1,0 +1,1 @@
+"""Describes, installs, changes, upgrades, checks and restores an exchange."""

@@ -1,0 +1,1 @@
+"""The two programs that every release has at this path, because other releases call them."""

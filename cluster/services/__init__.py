@@ -1,0 +1,1 @@
+"""The programs beside the nodes, one folder each."""

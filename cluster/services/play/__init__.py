@@ -1,0 +1,1 @@
+"""Hands out play money, and executes the requests of moderators."""

@@ -1,0 +1,1 @@
+"""The APIs of other exchanges, so that their clients work here."""
