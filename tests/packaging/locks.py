@@ -34,7 +34,7 @@ class Lock(NamedTuple):
 LOCKS: Final = {
     "build": Lock(("build",)),
     "run": Lock(("base", "settlement", "web", "agent")),
-    "server": Lock(("nats", "opentelemetry", "parquet", "postgresql", "s3"), ("run",)),
+    "server": Lock(("nats", "parquet", "postgresql", "s3"), ("run",)),
     "test": Lock(("test",), ("run", "server")),
     "developer": Lock(("developer",), ("run", "server", "test")),
     "docs": Lock(("docs",), ("run",)),
