@@ -79,7 +79,7 @@ def test_changed_slow_test_runs_and_a_deleted_one_is_not_asked_for() -> None:
     "file",
     [
         "pyproject.toml",
-        "cluster/services/play/granter.py",
+        "cluster/operations/agents.py",
         "cluster/new/part.py",
         "client/client.py",
         "odd/name",

@@ -50,6 +50,8 @@ def _promote(
     pair: Pair, file: ExchangeFile, confirm: Callable[[str], None], now: Callable[[], float]
 ) -> Waits[None]:
     server = pair.server
+    if server.is_standby:
+        _require_silence(pair, file)  # A refusal must come before the first change.
     if match_primary(pair):
         yield from _replay_all(pair)  # Its last write is known only then.
     if not server.data.exists() or not pair.runs(server.sockets):

@@ -303,8 +303,9 @@ class _Sync:
             unfinished.unlink()
             self._person.tell("PostgreSQL has new settings for this machine, and was restarted.")
         if hosts.standby and server.is_standby:
-            raised = replication.match_primary(replication.pair_of(machine, hosts))
-            if raised:
+            pair = replication.pair_of(machine, hosts)
+            # A standby that is stopped stays so: somebody may be working on it.
+            if pair.runs(server.sockets) and (raised := replication.match_primary(pair)):
                 self._person.tell(
                     f"The standby was restarted with the primary's {', '.join(raised)}."
                 )

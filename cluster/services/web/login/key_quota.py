@@ -46,7 +46,7 @@ def check_key_quota(
         for created_at, used_at, is_working in transaction.rows(
             "SELECT created_at, used_at, revoked_at = 0 AND (expires_at = 0 OR expires_at >= ?) "  # noqa: S608 - only placeholders
             "FROM web_keys JOIN web_key_uses USING (id) "
-            f"WHERE account IN ({places}) AND owner = ? AND since > 0 "
+            f"WHERE account IN ({places}) AND owner = ? "
             "AND (revoked_at = 0 OR created_at > ?)",
             (now, *some, key.owner, now - _DAY_MS),
         ):

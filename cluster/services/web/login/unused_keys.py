@@ -89,7 +89,7 @@ def _unused_like(new: ApiKey, transaction: Transaction) -> list[_Unused]:
         "SELECT id, since, used_at FROM web_keys JOIN web_key_uses USING (id) "
         "WHERE account = ? AND owner = ? AND label = ? AND access = ? AND networks = ? "
         "AND revoked_at = 0 AND (expires_at = 0 OR expires_at >= ?) AND used_at < ? "
-        "AND since > 0 ORDER BY used_at - since, since",
+        "ORDER BY used_at - since, since",
         (
             *(new.account, new.owner, new.label, int(new.access), new.networks),
             *(new.created_at, new.created_at - UNUSED_MS),

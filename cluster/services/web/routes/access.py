@@ -1,5 +1,6 @@
 """Operations on who may trade."""
 
+import asyncio
 from contextlib import suppress
 from typing import Final
 
@@ -14,6 +15,7 @@ from quorumbook.cluster.services.web.trading.acting import is_stopped
 from quorumbook.node.domain.codes import Code
 
 operations: Final = Operations("Who may trade")
+_NODES_SECONDS: Final = 3.0
 
 
 class Standing(msgspec.Struct, frozen=True):
@@ -48,8 +50,9 @@ async def get_access(call: Call) -> Standing:
     """Get whether the caller may buy and deposit."""
     admission = call.services.admission
     refusal, country = await admission.refusal(call), admission.place_of(call).country or None
-    with suppress(ClientError):  # Without the nodes nobody trades, and the rest is still true.
-        if await is_stopped(call):
+    # Without the nodes nobody trades, and the rest is still true.
+    with suppress(ClientError, TimeoutError):
+        if await asyncio.wait_for(is_stopped(call, linearizable=False), _NODES_SECONDS):
             return Standing("account_stopped", explain(Code.ACCOUNT_STOPPED), country)
     if refusal is None:
         return Standing("ok", "", country)

@@ -7,12 +7,12 @@ from typing import Final, Protocol
 
 from msgspec import UNSET
 
-from quorumbook.client import ClientError
+from quorumbook.client import NotConnectedError, SubscriptionRefusedError
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.event_types.private_events import OrderDelayed
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.runtime.venue.live_orders import live_orders
-from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.services.web.routes.account import Holdings, Valuer
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.stream.kept_holdings import KeptHoldings
@@ -22,6 +22,7 @@ from quorumbook.cluster.services.web.venue.order_states import read_states
 from quorumbook.cluster.services.web.venue.past_events import past_executions
 from quorumbook.cluster.services.web.views.account_events import describe
 from quorumbook.cluster.services.web.views.order_views import open_order
+from quorumbook.node.protocol.refusals import Refusal
 
 PAST_MAX: Final = 10_000
 """Events in one update for a reader that has missed more."""
@@ -152,13 +153,22 @@ class AccountChannel:
                     await self._news.wait()
 
     async def _behind(self, feed: AccountFeed, sequence: int) -> list[Event] | None:
-        """Return the next events behind a sequence; None if no node gives them."""
+        """Return the next events behind a sequence; None if no node stores them any more.
+
+        Raises ClientError if the nodes fail for now. The reader then resumes at the same event.
+        """
         if feed.oldest_sequence <= sequence + 1:
             return feed.after(sequence)
-        upto = min(feed.sequence, sequence + PAST_MAX)
+        exchange, upto = self._services.exchange, min(feed.sequence, sequence + PAST_MAX)
+        await next_turn()
         try:
-            events = await past_executions(self._services.exchange, self._account, sequence, upto)
-        except (ClientError, TimeoutError):
+            async with feed.replaying:
+                events = await past_executions(exchange, self._account, sequence, upto)
+        except TimeoutError as error:
+            raise NotConnectedError("no node has sent the missed events in time") from error
+        except SubscriptionRefusedError as error:
+            if error.reason is not Refusal.TOO_OLD:
+                raise
             return None
         is_whole = bool(events) and events[0].header.stream_sequence == sequence + 1
         return events if is_whole else None

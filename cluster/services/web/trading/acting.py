@@ -223,10 +223,10 @@ async def require_admission(call: Call, action: str) -> None:
         raise refusal
 
 
-async def is_stopped(call: Call) -> bool:
+async def is_stopped(call: Call, *, linearizable: bool = True) -> bool:
     """Return whether the caller's account has an active kill switch. Raises ClientError."""
-    account = call.caller.account
-    found = await call.services.exchange.client.queries.kill_switches(account) if account else []
+    account, queries = call.caller.account, call.services.exchange.client.queries
+    found = await queries.kill_switches(account, linearizable=linearizable) if account else []
     return any((one.scope, one.subject) == (Scope.ACCOUNT, account) for one in found)
 
 

@@ -54,6 +54,8 @@ class AccountFeed:
         """Called after events have come, and when the feed has ended."""
         self.placed: OrderedDict[int, Order] = OrderedDict()
         """The newest orders that this process has placed while somebody listened, by order ID."""
+        self.replaying: Final = asyncio.Lock()
+        """Held while missed events are fetched. Each fetch takes one of a few connections."""
         self.ended = False
         self._fresh_until = 0.0
         self._news = asyncio.Event()

@@ -289,7 +289,8 @@ def test_cancel_with_a_misplaced_filter_cancels_nothing(example: Example) -> Non
 
 
 def test_error_names_the_invalid_parameter(example: Example) -> None:
-    assert example.alice("GET", "/gamma/markets?limit=501").json["error"].startswith("limit: ")
+    refusal = example.alice("GET", "/gamma/markets?limit=501")
+    assert refusal.json["error"] == 'the most for "limit" is 500'
 
 
 def test_cache_busting_parameter_is_accepted(example: Example) -> None:

@@ -79,5 +79,8 @@ def test_key_without_a_record_gets_its_last_use_and_is_still_never_replaced(
         wait_until(lambda: bot("GET", "/v1/api-keys").json["data"][0]["last_used_at"])
 
         with database.transaction() as transaction:
-            transaction.execute("UPDATE web_key_uses SET used_at = 1 WHERE id = ?", (bot.key[0],))
+            # After `upgrade --back`, a row under the key's own ID would end its exemption.
+            own_rows = transaction.rows("SELECT 1 FROM web_key_uses WHERE id = ?", (bot.key[0],))
+            assert list(own_rows) == []
+            transaction.execute("UPDATE web_key_uses SET used_at = 1 WHERE since = 0")
         assert [status_of(new_program(owner)), status_of(bot)] == [200, 200]

@@ -82,8 +82,9 @@ class UserChannel(AccountChannel):
         self._waiting: dict[int, _Order] = {}
         """Orders in a taker delay, as they arrived."""
 
-    async def _send_state(self, feed: AccountFeed) -> int:
+    async def _send_state(self, feed: AccountFeed, *, has_missed: bool) -> int:
         """Learn which orders are open. Nothing is sent: clients ask for them."""
+        assert not has_missed, "this channel never resumes"
         sequence = feed.sequence
         found, waiting = await live_orders(self._services.exchange.client.queries, self._account)
         self.started.set()

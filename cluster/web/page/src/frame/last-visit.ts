@@ -82,7 +82,9 @@ async function newPayouts(): Promise<Result[]> {
 async function newFromModerators(): Promise<Result[]> {
   const entries = (await Promise.all([newEntries('deposit'), newEntries('withdrawal')])).flat();
   const cancellations = await loadCancellations(entries.length ? 0 : since('refund'));
-  const refunds = paymentsOf(cancellations, entries);
+  // The payment of an older cancellation is not among the new entries, and a gift must not take its place.
+  const unpaid = cancellations.filter(({ due, time }) => time >= since(due > 0 ? 'deposit' : 'withdrawal'));
+  const refunds = paymentsOf(unpaid, entries);
   return [
     ...cancellations
       .filter(({ time }) => time >= since('refund'))

@@ -129,7 +129,7 @@ export class MemberDialog extends ActingView {
               ><input type="text" id="gift" inputmode="decimal" autocomplete="off" required />`
           : ''
       }
-      <button class="main" ?disabled=${this.isBusy}>${this.isBusy ? 'One moment…' : 'Confirm'}</button>
+      <button class="main read-first" ?disabled=${this.isBusy}>${this.isBusy ? 'One moment…' : 'Confirm'}</button>
       ${this.button('Back', async () => (this.action = undefined))}
     </form>`;
   }

@@ -155,7 +155,7 @@ export class QuestionTools extends View {
       <p>${this.#consequence(action)}</p>
       ${action === 'close' ? '' : this.#ownStake()}
       <p role="status">${this.#sender.note}</p>
-      <button class="main" ?disabled=${this.#sender.isBusy || (decides && !this.winner)}>Confirm</button>
+      <button class="main read-first" ?disabled=${this.#sender.isBusy || (decides && !this.winner)}>Confirm</button>
     </form>`;
   }
 

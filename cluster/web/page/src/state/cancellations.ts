@@ -14,6 +14,8 @@ export interface Cancellation {
 
 const CLOCKS_DIFFER_MS = 5_000;
 const PAYING_MS = 60_000;
+/** The granter may have been down. A later payment of the same amount is more likely a gift. */
+const LATE_PAYING_MS = 86_400_000;
 
 /** The newest is first. */
 export async function loadCancellations(from = 0): Promise<Cancellation[]> {
@@ -36,6 +38,7 @@ export function paymentsOf(cancellations: Cancellation[], entries: Activity[]): 
       (entry) =>
         entry.kind === (due > 0 ? 'deposit' : 'withdrawal') &&
         entry.time > time - CLOCKS_DIFFER_MS &&
+        entry.time < time + LATE_PAYING_MS &&
         !payments.has(entry),
     );
     const payment =

@@ -31,6 +31,8 @@ from tests.support.web_server import answers, web_server
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 BODIES = {
     "MemberChange": {"action": "ban"},
+    "Joining": {"invitation_only": True},
+    "InvitationCode": {"invitation": "unknown"},
     "NewSeason": {"name": "Mine"},
     "NewQuestion": {"title": "Mine?"},
     "QuestionResult": {"winner": 0},

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-CJAOZNGX.js";import"./chunk-7XJLDKNI.js";import"./chunk-6QI4RJLL.js";import"./chunk-GE2T4DUO.js";import"./chunk-T3U6CBFE.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
