@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from pathlib import Path
 from typing import NamedTuple
 
 import pytest
@@ -27,7 +25,6 @@ from quorumbook.node.domain.terms import (
 )
 from tests.client.test_client import client_of
 from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, set_leader, three_nodes
-from tests.support.releases import unpack_released
 
 pytestmark = pytest.mark.integration
 
@@ -190,51 +187,3 @@ async def test_owner_reads_its_raised_rate(at: Exchange) -> None:
     assert await at.operator.queries.rate_factors() == {1: 20}
     with pytest.raises(QueryRefusedError):
         await at.alice.queries.rate_factors()
-
-
-_RELEASED = """
-import asyncio, sys
-from nacl.signing import SigningKey
-from quorumbook.client import Client
-from quorumbook.node.domain.terms import Intent
-
-async def main():
-    nodes = [("127.0.0.1", int(port)) for port in sys.argv[2:]]
-    async with Client(nodes, SigningKey(bytes.fromhex(sys.argv[1]))) as client:
-        assert not hasattr(client, "parlays")
-        events = await client.market_data.executions(after=0)
-        (held,) = await client.queries.positions()
-        await client.orders.place(1, Intent.BUY_YES, 4_000, 500)
-        await client.orders.cancel_all()
-        print((await client.queries.market(held.market)).name, held.yes_free, flush=True)
-        async for event in events:
-            if type(event).__name__ == "Redeemed" and event.market == held.market:
-                print((await client.queries.account()).cash_free)
-                return
-
-asyncio.run(main())
-"""
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("commit", ["14e8473a", "5034f98e"])
-def test_released_client_works_while_its_account_has_a_parlay(commit: str, tmp_path: Path) -> None:
-    unpack_released(commit, tmp_path, ":!tests", ":!docs")
-
-    async def test(at: Exchange) -> None:
-        await at.buy()
-        words = ["-c", _RELEASED, bytes(TRADERS[1]).hex(), *(str(one.port) for one in at.nodes)]
-        old = await asyncio.create_subprocess_exec(
-            sys.executable, *words, cwd=tmp_path, stdout=asyncio.subprocess.PIPE
-        )
-        assert old.stdout is not None
-        try:
-            assert await old.stdout.readline() == b"parlay 5000\n"
-            await at.resolve(1, 10_000)
-            await at.resolve(2, 0)
-            assert int((await old.communicate())[0]) == 140 * USDC
-        finally:
-            if old.returncode is None:
-                old.kill()
-
-    on_exchange(test)()

@@ -1,7 +1,7 @@
 """Signatures get the same answers as from coincurve, which releases up to 0.5.0 used.
 
 Replicas of different versions must agree on which signatures are valid. `coincurve-answers.txt`
-has the answer of coincurve 21.0.0 to each case; `python -m tests.config.test_secp256k1` writes it.
+has the answer of coincurve 21.0.0 to each case.
 """
 
 import subprocess
@@ -41,16 +41,6 @@ OURS = Library(
 )
 
 
-def theirs() -> Library:
-    coincurve = pytest.importorskip("coincurve", reason="coincurve has no wheel for this Python")
-    recover = coincurve.PublicKey.from_signature_and_message
-    return Library(
-        lambda secret: coincurve.PrivateKey(secret).public_key.format(compressed=False),
-        lambda secret, digest: coincurve.PrivateKey(secret).sign_recoverable(digest, hasher=None),
-        lambda digest, signature: recover(signature, digest, hasher=None).format(compressed=False),
-    )
-
-
 def cases() -> Iterator[tuple[Any, ...]]:
     """Yield the name of an operation and its arguments."""
     odd_sizes = (b"", b"\1", b"\1" * 31, b"\1" * 33)
@@ -77,25 +67,21 @@ def cases() -> Iterator[tuple[Any, ...]]:
         yield "recover", digest, secret + digest + bytes([number % 2])
 
 
-def answers(library: Library, refusal: type[Exception]) -> list[str]:
+def answers() -> list[str]:
     """Return the start of each result's hash, or "refused"."""
     found = []
     for operation, *arguments in cases():
         try:
-            found.append(sha256(getattr(library, operation)(*arguments)).hexdigest()[:16])
-        except refusal:
+            found.append(sha256(getattr(OURS, operation)(*arguments)).hexdigest()[:16])
+        except ValueError:
             found.append("refused")
     return found
 
 
 def test_borderline_and_malformed_input_gets_the_answers_of_coincurve() -> None:
     recorded = ANSWERS.read_text().split()
-    compared = zip(cases(), answers(OURS, ValueError), recorded, strict=True)
+    compared = zip(cases(), answers(), recorded, strict=True)
     assert [case for case, ours, expected in compared if ours != expected] == []
-
-
-def test_recorded_answers_are_those_of_coincurve() -> None:
-    assert answers(theirs(), Exception) == ANSWERS.read_text().split()
 
 
 def test_key_that_is_too_long_is_refused_and_not_cut_off() -> None:
@@ -133,12 +119,6 @@ def test_nodes_accept_only_the_low_s_and_a_v_of_27_or_28() -> None:
             signer(DIGEST, wrong)
 
 
-def test_released_programs_can_still_pass_keys_of_coincurve() -> None:
-    coincurve = pytest.importorskip("coincurve", reason="coincurve has no wheel for this Python")
-    key = coincurve.PrivateKey(DIGEST)
-    assert signer(DIGEST, sign(key, DIGEST)) == address_of(key.public_key)
-
-
 def output_of(program: str) -> str:
     return subprocess.check_output([sys.executable, "-c", program], text=True).strip()
 
@@ -170,7 +150,3 @@ print(is_denied)
 """
     if output_of(program) != "True":
         pytest.skip("PR_SET_MDWE needs Linux 6.3")
-
-
-if __name__ == "__main__":
-    ANSWERS.write_text("\n".join(answers(theirs(), Exception)) + "\n")

@@ -58,7 +58,9 @@ def check_launch(release: Release, installed: Installed, work: Path, report: Rep
 
 
 def _person(folder: Path) -> Person:
-    return Person({}, lambda _: None, lambda: _PASSPHRASE, folder)
+    own = folder / "passphrase"  # The launches of 0.5.0 to 0.7.0 had another one.
+    passphrase = own.read_text() if own.exists() else _PASSPHRASE
+    return Person({}, lambda _: None, lambda: passphrase, folder)
 
 
 def _operators(folder: Path) -> list[Path]:

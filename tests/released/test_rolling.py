@@ -28,9 +28,8 @@ def test_missing_server_fails_only_a_strict_run(
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        (["--release", "5034f98e"], ["real-5034f98e", "play-5034f98e"]),
-        (["--kind", "play"], ["play-4e568240", "play-14e8473a", "play-5034f98e", "play-9f14ec79"]),
-        (["--release", "9f14ec79", "--kind", "real"], ["real-9f14ec79"]),
+        ([], ["real-6a824b67", "play-6a824b67"]),
+        (["--kind", "play"], ["play-6a824b67"]),
     ],
 )
 def test_options_select_whole_upgrades_and_each_has_its_own_folder(
@@ -47,13 +46,3 @@ def test_options_select_whole_upgrades_and_each_has_its_own_folder(
     whole_upgrade.main()
 
     assert folders == expected
-
-
-def test_options_that_select_no_whole_upgrade_are_refused(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr(sys, "argv", ["program", "--release", "5034f98e", "--kind", "trial"])
-    with pytest.raises(SystemExit):
-        whole_upgrade.main()
-
-    assert "no upgrade of a trial exchange from 5034f98e" in capsys.readouterr().err

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.releases.installing import hash_of, pack
+from tests.released.release import releases
 from tests.support.paths import ROOT
 
 _COPIED = ("config/deployment", "config/monitoring", "config/requirements", "cluster/releases")
@@ -36,9 +37,9 @@ def commit_release(checkout: Path, version: str, files: Mapping[str, str] | None
     return _commit(checkout, version)
 
 
-def unpack_released(commit: str, folder: Path, *paths: str) -> None:
-    """Write the sources of an earlier commit. Skip the test if they cannot run here."""
-    pytest.importorskip("coincurve")
+def unpack_released(folder: Path, *paths: str) -> None:
+    """Write the sources of the last release. Skip the test if this clone lacks them."""
+    commit = releases()[-1].name
     words = ["git", "-C", str(ROOT), "archive", commit, *paths]
     packed = subprocess.run(words, capture_output=True, check=False)
     if packed.returncode:
@@ -47,9 +48,9 @@ def unpack_released(commit: str, folder: Path, *paths: str) -> None:
     subprocess.run(["tar", "-xC", folder], input=packed.stdout, check=True)
 
 
-def commit_released(checkout: Path, commit: str) -> str:
-    """Make a release that runs the code of an earlier commit, uncompiled; return its hash."""
-    unpack_released(commit, checkout, ":!tests", ":!docs")
+def commit_released(checkout: Path) -> str:
+    """Make a release that runs the code of the last release, uncompiled; return its hash."""
+    unpack_released(checkout, ":!tests", ":!docs")
     places = f"\tprintf '%s\\n' $(CURDIR) {sysconfig.get_path('purelib')} >{_SITE}/shared.pth\n"
     (checkout / "Makefile").write_text(_MAKEFILE + places)
     return _commit(checkout, "released")

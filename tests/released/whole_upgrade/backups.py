@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from tests.released import comparison
 from tests.released.exchange import stored
-from tests.released.installed import Cluster, Installed, await_end
+from tests.released.installed import Cluster, Installed
 from tests.released.report import Report
 from tests.released.whole_upgrade import steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
@@ -18,18 +18,6 @@ from tests.released.whole_upgrade.traders import Traders
 
 _FIRST_CLIENT_PORT: Final = 10
 """From the base port."""
-
-
-@contextmanager
-def running(cluster: Cluster, store: Path) -> Iterator[None]:
-    """Run `backup run` during a block. The `up` of 0.3.0 does not start it."""
-    words = ("backup", "run", "1", str(store), "--data", str(cluster.data))
-    with cluster.installed.start(*words) as process:
-        try:
-            yield
-        finally:
-            process.terminate()
-            await_end(process, "`backup run`")
 
 
 def go_on(cluster: Cluster, store: Path, *, is_signed: bool) -> Iterator[str]:
@@ -46,18 +34,6 @@ def go_on(cluster: Cluster, store: Path, *, is_signed: bool) -> Iterator[str]:
     trial = cluster.ask("backup", "try", store)
     if trial["log_index"] < index or trial["verified"] != is_signed:
         yield f"the log reaches {index}, and the trial says {trial}"
-
-
-def add_key(cluster: Cluster, store: Path) -> None:
-    """Give the backups a key, which needs a new store."""
-    cluster.quorumbook("backup", "key")
-    cluster.up("--backups", str(store))
-
-
-def let_settlers_wait(cluster: Cluster) -> None:
-    """Edit the settlers' files as the changelog says. They read them at their next start."""
-    for file in cluster.data.glob("settler-*/settler.toml"):
-        file.write_text(file.read_text().replace("[chain]", "backup_wait_minutes = 360\n[chain]"))
 
 
 class OldBackup:

@@ -1,6 +1,5 @@
 """A markets file with a series, and checks of its scheduler, resolvers and market maker."""
 
-import asyncio
 import time
 from collections.abc import Iterator
 from http import HTTPStatus
@@ -8,11 +7,10 @@ from itertools import count, pairwise
 from pathlib import Path
 from typing import Any, Final
 
-from tests.released.installed import SECONDS_MAX, Cluster
+from tests.released.installed import Cluster
 from tests.released.web.callers import Caller
 from tests.released.web.databases import web_address
 from tests.released.whole_upgrade.steps import until
-from tests.support.agents.conversation import over_stdio
 
 PROCESSES: Final = frozenset({"scheduler", "resolver-1", "resolver-2", "resolver-3", "maker"})
 QUOTED: Final = 2
@@ -90,16 +88,3 @@ def await_quotes(cluster: Cluster, market: int = QUOTED) -> None:
     """Wait until a market has an offer."""
     nobody, path = Caller(web_address(cluster.data)), f"/v1/markets/{market}"
     until(f"market {market} has an offer", lambda: nobody.send("GET", path).body.get("ask"))
-
-
-def agent_buys(cluster: Cluster, agent: dict[str, Any]) -> Iterator[str]:
-    """Buy a share from the market maker. `agent` starts an MCP server, as in `mcpServers`."""
-
-    async def buy() -> Any:
-        async with over_stdio(agent) as call:
-            return await call.order(market=QUOTED, side="buy", outcome="yes", price=0.9, shares=1)
-
-    await_quotes(cluster)
-    order = asyncio.run(asyncio.wait_for(buy(), SECONDS_MAX))
-    if float(order["filled_shares"]) != 1:
-        yield f"the agent's order is not filled: {order}"

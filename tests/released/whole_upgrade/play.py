@@ -17,7 +17,6 @@ from tests.released.web.databases import web_address
 from tests.released.whole_upgrade import backups, markets, rate_factors, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
-from tests.released.whole_upgrade.versions import VERSION_0_4, Version
 from tests.support.installations import write_version
 from tests.support.web.browser import Wallet
 from tests.support.web.play_exchange import CURRENCY, await_grant
@@ -31,9 +30,7 @@ _HOME, _FIRST_QUESTION = markets.QUOTED + 1, markets.QUOTED + 4
 """The first of the match's three markets, and the market after them."""
 
 
-def run(
-    version: Version, old: Installed, new: Installed, work: Path, rate: int, report: Report
-) -> None:
+def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -> None:
     """Upgrade, restore an old backup, and print each promise with its result."""
     check, file, match = report.check, work / FILE, Match(int(time.time()) + 3_600)
     file.write_text(markets.QUOTED_ROW + shipped_settings(old.sources))
@@ -43,9 +40,9 @@ def run(
         with Cluster(Installed(work / "server", checkout), work / "cluster") as cluster:
             cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
             steps.open_accounts(cluster)
-            tiny_orders.place(version, cluster)
+            tiny_orders.place(cluster)
             cluster.up("--markets", str(file))
-            community, traders = _Community(version, cluster, match), Traders(cluster, rate)
+            community, traders = _Community(cluster, match), Traders(cluster, rate)
             with traders.running(old, old):
                 check("the old version trades", lambda: steps.key_trades(traders))
             backup = backups.OldBackup(cluster, traders, work)
@@ -55,7 +52,7 @@ def run(
                 steps.name_proxy(cluster)
                 _pull(checkout, new.sources)
                 write_version(work / "server", new.sources)
-                _upgrade(version, cluster, report)
+                _upgrade(cluster, report)
                 check("the old API key trades", lambda: steps.key_trades(traders))
             check("every account has what it had", lambda: balances.require_same(cluster))
             check("a member is still logged in", community.use_login)
@@ -71,7 +68,7 @@ def run(
         match.starts, match.is_finished = int(time.time()) + 3_600, False
         with backup.restored(new, report, *_OPTIONS, "--markets", str(file)) as copy:
             community.check(copy, report)
-            _switch_rules(version, copy, report)
+            _switch_rules(copy, report)
 
 
 def _pull(checkout: Path, sources: Path) -> None:
@@ -91,25 +88,23 @@ def _pull(checkout: Path, sources: Path) -> None:
         module.touch()
 
 
-def _upgrade(version: Version, cluster: Cluster, report: Report) -> None:
+def _upgrade(cluster: Cluster, report: Report) -> None:
     check = report.check
     check(
         "`upgrade` restarts every process",
-        lambda: steps.upgrade(cluster, _PROCESSES, version.rules),
+        lambda: steps.upgrade(cluster, _PROCESSES),
     )
     check("commands name the play money", lambda: _names_currency(cluster))
-    _switch_rules(version, cluster, report)
+    _switch_rules(cluster, report)
 
 
-def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
+def _switch_rules(cluster: Cluster, report: Report) -> None:
     check = report.check
-    if version.rules < rate_factors.FIRST_RULES:
-        check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
     check("the newest rules apply", lambda: steps.switch_rules(cluster, cluster.quorumbook))
     check("an owner gets a rate factor", lambda: rate_factors.applies(cluster, cluster.quorumbook))
     check(
         "old tiny orders stay, and no more are accepted",
-        lambda: tiny_orders.are_limited(version, cluster),
+        lambda: tiny_orders.are_limited(cluster),
     )
 
 
@@ -120,7 +115,7 @@ def _names_currency(cluster: Cluster) -> Iterator[str]:
 
 
 def _mistype(cluster: Cluster, file: Path) -> Iterator[str]:
-    """The copy of the accepted file must serve. 0.4.0 kept none, so `upgrade` makes one."""
+    """The copy of the accepted file must serve."""
     text = file.read_text()
     file.write_text(f"{text}\n[[markets")
     cluster.quorumbook("down")
@@ -132,7 +127,7 @@ def _mistype(cluster: Cluster, file: Path) -> Iterator[str]:
 class _Community:
     """Two members who have bet on a match with the old version, an invitation and a season."""
 
-    def __init__(self, version: Version, cluster: Cluster, match: Match) -> None:
+    def __init__(self, cluster: Cluster, match: Match) -> None:
         self._match = match
         self._browser, other = (log_in(cluster, one) for one in (_WINNER, _LOSER))
         for browser in (self._browser, other):
@@ -145,10 +140,8 @@ class _Community:
         buy(loser, "no", "0.6", _HOME)
         markets.await_quotes(cluster)
         buy(loser, "yes", "0.9", markets.QUOTED)
-        self._has_founder = version != VERSION_0_4  # That version has no moderators.
-        if self._has_founder:
-            _ask(_become_founder(cluster), "Will it rain on Thursday?")
-            markets.await_quotes(cluster, _FIRST_QUESTION)
+        _ask(_become_founder(cluster), "Will it rain on Thursday?")
+        markets.await_quotes(cluster, _FIRST_QUESTION)
         self._shown = cluster.ask("play", "show")
 
     def use_login(self) -> Iterator[str]:
@@ -170,11 +163,9 @@ class _Community:
 
     def _ask(self, cluster: Cluster) -> None:
         """A founder of the old version must keep that role without a new link."""
-        founder = _log_in_loser(cluster) if self._has_founder else _become_founder(cluster)
-        _ask(founder, "Will it rain on Friday?")
+        _ask(_log_in_loser(cluster), "Will it rain on Friday?")
         markets.await_quotes(cluster, _FIRST_QUESTION)
-        if self._has_founder:
-            markets.await_quotes(cluster, _FIRST_QUESTION + 1)
+        markets.await_quotes(cluster, _FIRST_QUESTION + 1)
 
     def _finish_match(self) -> None:
         self._match.starts, self._match.is_finished = int(time.time()), True

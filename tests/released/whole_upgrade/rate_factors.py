@@ -1,25 +1,13 @@
-"""A rate factor, which rules 6 lack. It shows that the engine really applies newer rules."""
+"""A rate factor, which shows that the operators can still change an upgraded exchange."""
 
 from collections.abc import Callable, Iterator
 from typing import Final
 
-from tests.released.installed import BrokenError, Cluster
+from tests.released.installed import Cluster
 from tests.released.whole_upgrade.balances import query
 
-FIRST_RULES: Final = 7
 _OWNER: Final = "dave"
 _FACTOR: Final = 3
-
-
-def is_refused(cluster: Cluster) -> Iterator[str]:
-    """Check that the old rules allow none, and that the message names the cause."""
-    try:
-        _set_factor(cluster, cluster.quorumbook)
-    except BrokenError as error:
-        if "needs rules 7" not in str(error):
-            raise
-    else:
-        yield "a rate factor is accepted before the switch"
 
 
 def applies(cluster: Cluster, send: Callable[..., object]) -> Iterator[str]:

@@ -18,22 +18,18 @@ from tests.released.web.databases import web_address
 from tests.released.whole_upgrade import backups, markets, rate_factors, steps, tiny_orders
 from tests.released.whole_upgrade.balances import Balances
 from tests.released.whole_upgrade.traders import Traders
-from tests.released.whole_upgrade.versions import VERSION_0_4, Version
 
 _PROCESSES: Final = steps.PROCESSES | markets.PROCESSES | {"backup", "claimer"}
 _OPTIONS: Final = ("--signed-commands", "--web", "--claimer")
 
 
-def run(
-    version: Version, old: Installed, new: Installed, work: Path, rate: int, report: Report
-) -> None:
+def run(old: Installed, new: Installed, work: Path, rate: int, report: Report) -> None:
     """Upgrade, restore an old backup, and print each promise with its result."""
     check, options = report.check, (*_OPTIONS, "--markets", str(markets.write_file(work)))
     with Cluster(old, work / "cluster") as cluster:
-        traders = _create(version, cluster, rate, options)
-        if version != VERSION_0_4:  # Its operators have followed the changelog of 0.5 already.
-            _name_three_providers(cluster)
-            _limit_late_fills(cluster)
+        traders = _create(cluster, rate, options)
+        _name_three_providers(cluster)
+        steps.vote(cluster, "config", "late-limit", "1000")
         with traders.running(old, old):
             check("the old version trades", lambda: steps.key_trades(traders))
         check("it settles", lambda: steps.settled(cluster))
@@ -42,7 +38,7 @@ def run(
         balances = Balances(cluster, at_cost=True)
         with traders.running(old, new):
             cluster.installed = new
-            _upgrade(version, cluster, traders, report)
+            _upgrade(cluster, traders, report)
         check("every account has what it had", lambda: balances.require_same(cluster))
         check("money enters and leaves the old vault", lambda: steps.money_moves(cluster))
         check(
@@ -54,50 +50,43 @@ def run(
     steps.check_logs(cluster, work, report)
     print(traders)
     with backup.restored(new, report, *options) as copy:
-        _switch_rules(version, copy, report)
+        _switch_rules(copy, report)
         check("its series goes on", lambda: markets.series_goes_on(copy, after_outage=True))
 
 
-def _create(version: Version, cluster: Cluster, rate: int, options: tuple[str, ...]) -> Traders:
+def _create(cluster: Cluster, rate: int, options: tuple[str, ...]) -> Traders:
     cluster.create(*_OPTIONS, "--backups", str(cluster.data / STORE))
     steps.open_accounts(cluster)
-    tiny_orders.place(version, cluster)
+    tiny_orders.place(cluster)
     cluster.up(*options)
     markets.await_quotes(cluster)
     buy(with_key(cluster, approved_key(cluster, "dave")), "yes", "0.9", markets.QUOTED)
     return Traders(cluster, rate, approved_key(cluster, "carol", "--spend", "100000"))
 
 
-def _upgrade(version: Version, cluster: Cluster, traders: Traders, report: Report) -> None:
+def _upgrade(cluster: Cluster, traders: Traders, report: Report) -> None:
     check, goes_on = report.check, partial(steps.goes_on, cluster, traders)
-    upgrade = partial(steps.upgrade, cluster, _PROCESSES, version.rules)
+    upgrade = partial(steps.upgrade, cluster, _PROCESSES)
     add_web_process = partial(_add_web_process, cluster, traders)
     steps.name_proxy(cluster)
-    if version != VERSION_0_4:
-        check("a new web process serves beside the old one", add_web_process)
+    check("a new web process serves beside the old one", add_web_process)
     check("`upgrade` restarts every old process", upgrade)
     check("trading and settlement go on", goes_on)
-    if version != VERSION_0_4:
-        check("the second web process stops", lambda: _remove_web_process(cluster))
+    check("the second web process stops", lambda: _remove_web_process(cluster))
     check(
         "`upgrade --back` returns every process",
         lambda: steps.move(cluster, _PROCESSES, "upgrade", "--back"),
     )
-    if version == VERSION_0_4:  # The manual asks for this, because of a fault in its settlers.
-        check("`restart` restarts them", lambda: steps.move(cluster, _PROCESSES, "restart"))
     check("trading and settlement go on with the old version", goes_on)
-    if version == VERSION_0_4:
-        _name_three_providers(cluster)
-    else:
-        check("the second web process returns", add_web_process)
+    check("the second web process returns", add_web_process)
     check("`upgrade` works again, with three chain providers", upgrade)
-    _switch_rules(version, cluster, report)
+    _switch_rules(cluster, report)
     check("the series goes on under them", lambda: markets.series_goes_on(cluster))
     check("so do trading and settlement", goes_on)
 
 
 def _add_web_process(cluster: Cluster, traders: Traders) -> Iterator[str]:
-    """Follow "Other exchanges" of docs/exchange/upgrades.md, and use the old API key at both."""
+    """Start a second web process with the new version, and use the old API key at both."""
     cluster.up("--web-processes", "2")
     host, _, port = web_address(cluster.data).rpartition(":")
     answer = KeyCaller(f"{host}:{int(port) + 1}", traders.web.key).send("GET", "/v1/balances")
@@ -107,7 +96,7 @@ def _add_web_process(cluster: Cluster, traders: Traders) -> Iterator[str]:
 
 
 def _remove_web_process(cluster: Cluster) -> Iterator[str]:
-    """The manual asks for this before the way back, because 0.5.0 runs only one."""
+    """It was started by the new version, so it has no old one to go back to."""
     programs = cluster.up("--web-processes", "1")["programs"]
     if programs.get("web-2") or not programs["web-1"]:
         yield f"these programs run: {programs}"
@@ -123,20 +112,12 @@ def _name_three_providers(cluster: Cluster) -> None:
         file.write_text(text.replace(found[0], f"{found[1]} = {urls}"))
 
 
-def _limit_late_fills(cluster: Cluster) -> None:
-    steps.vote(cluster, "config", "late-limit", "1000")
-
-
-def _switch_rules(version: Version, cluster: Cluster, report: Report) -> None:
+def _switch_rules(cluster: Cluster, report: Report) -> None:
     check, vote = report.check, partial(steps.vote, cluster)
-    if version.rules < rate_factors.FIRST_RULES:
-        check("the old rules have no rate factors", lambda: rate_factors.is_refused(cluster))
     check("two operators switch to the newest rules", lambda: steps.switch_rules(cluster, vote))
     check("they give an owner a rate factor", lambda: rate_factors.applies(cluster, vote))
-    if version == VERSION_0_4:  # Its rules had no such limit.
-        check("they limit late fills", lambda: _limit_late_fills(cluster))
     check("it is real", lambda: comparison.state({"kind": {"name": "real"}}, cluster.ask("status")))
     check(
         "old tiny orders stay, and no more are accepted",
-        lambda: tiny_orders.are_limited(version, cluster),
+        lambda: tiny_orders.are_limited(cluster),
     )

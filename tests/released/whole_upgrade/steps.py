@@ -1,4 +1,4 @@
-"""The steps and checks that the upgrades from all releases share."""
+"""The steps and checks that the upgrades of both kinds of exchange share."""
 
 import time
 from collections.abc import Callable, Iterator
@@ -10,6 +10,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.services.history.rebuild import rebuild
 from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.rules_build import RELEASED_RULES
 from tests.cluster.services.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, replayed
 from tests.released.report import Report
@@ -23,8 +24,6 @@ PROCESSES: Final = frozenset(
         *("chain", "history", "web-1"),
     }
 )
-BATCH_SECONDS: Final = ("config", "limit", "batch_seconds", "3")
-"""Many checks wait for a batch, which takes a minute by default."""
 _RESTART_SECONDS: Final = 30
 """For each process. They restart one by one, which is slow on a busy machine."""
 _USDC: Final = 1_000_000
@@ -52,7 +51,7 @@ def vote(cluster: Cluster, *words: str) -> None:
 
 
 def name_proxy(cluster: Cluster) -> None:
-    """List a proxy, as the changelog of 0.6 says. A new web process then drains before it stops."""
+    """List a proxy. A new web process then drains before it stops."""
     file = cluster.data / "web-1" / "web.toml"
     file.write_text(f'proxies = ["127.0.0.1/32"]\n{file.read_text()}')
 
@@ -100,11 +99,11 @@ def move(cluster: Cluster, expected: frozenset[str], *words: str) -> Iterator[st
         yield f"not restarted, or not expected: {sorted(restarted ^ expected)}"
 
 
-def upgrade(cluster: Cluster, expected: frozenset[str], old_rules: int) -> Iterator[str]:
+def upgrade(cluster: Cluster, expected: frozenset[str]) -> Iterator[str]:
     """Upgrade these processes. The rules must stay as they are."""
     yield from move(cluster, expected, "upgrade", "--keep-rules")
     rules = cluster.ask("config", "rules")
-    if rules != {"rules": old_rules, "newest": dict.fromkeys("123", NEWEST_RULES)}:
+    if rules != {"rules": RELEASED_RULES, "newest": dict.fromkeys("123", NEWEST_RULES)}:
         yield f"`config rules` says {rules}"
 
 

@@ -31,17 +31,14 @@ from tests.support.namespaces.launching import (
 from tests.support.releases import commit_released
 from tests.support.waiting import wait_until
 
-RELEASE_0_7: Final = "4e568240"
 DEBIANS: Final = ("caddy", "postgresql@*-main", "prometheus", "prometheus-alertmanager")
-_UNKNOWN_TO_0_7: Final = r"(?m)^named_outcomes.*\n"
 _OF_THIS_COMPUTER: Final = ("disk", "clock", "open files", "swap")
 """The checks of `doctor` whose results depend on where the test runs."""
 
 
-def launch_with_0_7(world: World) -> None:
-    """Launch the guide's exchange with that release's code."""
-    world.file = re.sub(_UNKNOWN_TO_0_7, "", world.file)
-    install(world, commit_released(world.team.outside / "source", RELEASE_0_7))
+def launch_with_last_release(world: World) -> None:
+    """Launch the guide's exchange with the last release's code."""
+    install(world, commit_released(world.team.outside / "source"))
     # Their packages do this.
     world.team.type(SERVER, "systemctl enable caddy postgresql prometheus prometheus-alertmanager")
     launch(world)

@@ -16,6 +16,7 @@ from quorumbook.cluster.releases.installing import InstallError, Releases, hash_
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.cluster.operations.machines.example_file import KEYS, PUBLIC
 from tests.cluster.operations.releases.server import SIGNER, Server
+from tests.released.release import releases
 from tests.released.rolling import UnavailableError, runnable_sources
 
 pytestmark = pytest.mark.integration
@@ -55,7 +56,7 @@ def test_machine_goes_back_only_with_settings_that_the_old_release_knows(
     server: Server, tmp_path: Path
 ) -> None:
     try:
-        sources = runnable_sources("14e8473a", tmp_path / "sources")
+        sources = runnable_sources(releases()[-1].name, tmp_path / "sources")
     except UnavailableError as reason:
         pytest.skip(str(reason))
     python = server.releases.link / ".venv/bin/python"
@@ -64,9 +65,9 @@ def test_machine_goes_back_only_with_settings_that_the_old_release_knows(
     python.chmod(0o755)
     server.command().forward(release := server.signed("2"))
     known = server.file.read_text()
-    server.file.write_text(f"passkeys = true  # Café\n{known}")
+    server.file.write_text(f'{known}\n[alerts]\npager = "none"  # Café\n')
 
-    with pytest.raises(DeploymentError, match=r"passkeys.*so nothing changes"):
+    with pytest.raises(DeploymentError, match=r"pager.*so nothing changes"):
         server.command().back(release)
     assert_runs(server, "2")
 

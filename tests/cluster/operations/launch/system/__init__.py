@@ -1,1 +1,1 @@
-"""Debian's part of a joined server. tests/docs/test_upgrade_from_0_7.py has the real one."""
+"""Debian's part of a joined server. tests/docs/test_upgrade_under_systemd.py has the real one."""

@@ -1,4 +1,4 @@
-"""An exchange that the code of 0.5.0 has launched can use `apply`, and needs no first operator."""
+"""An exchange that the last release has launched can use `apply`, and needs no first operator."""
 
 import os
 import shutil
@@ -38,7 +38,7 @@ from tests.support.waiting import wait_until
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 _LAUNCH = """
 import contextlib, pathlib, sys
-from tests.cluster.operations.launch.founders import Development, Founders, messages
+from tests.cluster.launch.founders import Development, Founders, messages
 assert pathlib.Path(messages.__file__).is_relative_to(pathlib.Path.cwd())
 with contextlib.ExitStack() as ending:
     founders = Founders(pathlib.Path(sys.argv[1]), Development(sys.argv[2], 3), ending)
@@ -49,15 +49,12 @@ with contextlib.ExitStack() as ending:
 
 
 def launch_with_old_code(founders: Founders, source: Path) -> None:
-    """Replace the founders' files by those of an exchange that 0.5.0 has launched and stopped."""
-    unpack_released("5034f98e", source)
+    """Replace the founders' files by those of an exchange that the last release has launched."""
+    unpack_released(source)
     for name in founders.keys:
         shutil.rmtree(founders.folder / name)
     words = [sys.executable, "-c", _LAUNCH, str(founders.folder), founders.chain.url]
     subprocess.run(words, cwd=source, env={**os.environ, "PYTHONPATH": str(source)}, check=True)
-    for machine in founders.machines.values():
-        for file in machine.settings.glob("env/*"):
-            shutil.copy(file, machine.settings)
 
 
 def test_upgraded_exchange_applies_a_change_and_replaces_a_machine(

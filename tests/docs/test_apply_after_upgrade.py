@@ -1,6 +1,5 @@
-"""Version 0.5.0 launches an exchange under systemd. It upgrades by the manual, and uses `apply`."""
+"""The last release launches an exchange under systemd. It upgrades by the manual, and uses `apply`."""
 
-import json
 import re
 from pathlib import Path
 from typing import Final
@@ -36,11 +35,11 @@ from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 
-_NEW_SETTINGS: Final = (
+_LATER_SETTINGS: Final = (
     r"(?m)^(named_outcomes|late_limit|keep_unfilled|\[alerts|pager|chat|heartbeat).*\n"
 )
 _SHARED: Final = 13
-"""This node's machine also has a web process, which 0.5.0 allowed."""
+"""This node's machine also has a web process."""
 _WITH_BUCKET: Final = """python - <<END
 import os, pathlib, time
 from quorumbook.cluster.services.backups.store import open_files
@@ -56,31 +55,12 @@ _OFFER_AS_NEWEST: Final = (
 
 
 def launch_with_old_code(world: World) -> None:
-    """Launch with the guide's file, without the settings that 0.5.0 does not know."""
+    """Launch with the guide's file, without the settings that are applied later."""
     world.file = FILE.replace('["10.0.0.8"]', f'["10.0.0.8", "10.0.0.{_SHARED}"]')
-    install(world, commit_released(world.team.outside / "source", "5034f98e"))
-    whole, world.file = world.file, re.sub(_NEW_SETTINGS, "", world.file)
-    with pytest.raises(AssertionError, match="exit code 2"):
-        world.team.type(ANA, "quorumbook apply --help")
+    install(world, commit_released(world.team.outside / "source"))
+    whole, world.file = world.file, re.sub(_LATER_SETTINGS, "", world.file)
     launch(world)
     world.file = whole
-
-
-def take_steps_after_upgrade(world: World) -> None:
-    """Follow steps 1 to 5 of "After an upgrade from 0.5.0"."""
-    team = world.team
-    for number in world.servers:
-        team.type(number, "quorumbook machine setup")
-    for number in (11, 12, 13):
-        keys = team.type(ANA, f"quorumbook keys export {number - 10}")
-        (team.home(number) / "keys.json").write_text(keys)
-        team.type(number, "quorumbook keys install <keys.json")
-    passwords = json.loads(team.type(ANA, "cat exchange/authority/passwords.json"))
-    file = team.machines[SERVER].root / "var/lib/quorumbook-join/secrets.json"
-    file.write_text(json.dumps(json.loads(file.read_text()) | {"passwords": passwords}))
-    for number in team.machines:
-        team.begin(number, "quorumbook safe write")
-    team.finish()
 
 
 def propose(world: World, text: str) -> None:
@@ -91,7 +71,7 @@ def propose(world: World, text: str) -> None:
 
 
 def apply_new_settings(world: World) -> None:
-    """Follow step 6. The server with Prometheus gets the webhooks from its administrator."""
+    """Apply the whole file. The server with Prometheus gets the webhooks from its administrator."""
     propose(world, world.file)
     world.team.export(CLEO, world.bucket)
     world.team.type(CLEO, f"echo y | {SIGN.strip()} --no-wait")
@@ -138,7 +118,6 @@ def test_upgraded_exchange_applies_only_newer_files_that_a_quorum_has_signed(
         accounts = world.accounts()
 
         upgrade_all(world)
-        take_steps_after_upgrade(world)
         assert b"qb1-" not in (world.team.home(ANA) / "exchange/invitations.txt").read_bytes()
         apply_new_settings(world)
         assert standing(world, "US") == "ok"
