@@ -117,7 +117,6 @@ class Client(StaysHere):
         delayed = DelayedOrders(self.queries.delay_result, chosen.reply)
         self.orders = OrderEntry(sender, source, lone, delayed)
         self.order_groups = OrderGroups(sender)
-        self.groups = self.order_groups  # Its name in version 0.1.0.
         self.parlays = Parlays(sender, source)
         self.accounts = Accounts(sender)
         self.admin = Administration(sender)

@@ -18,7 +18,6 @@ from quorumbook.client.blocking import (
 from quorumbook.client.client import Client
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.loop_thread import LoopThread
-from quorumbook.client.loop_thread import Result as Result  # noqa: PLC0414 - a released name
 from quorumbook.client.streams.market_data import BookFeed
 from quorumbook.client.streams.state_feed import StateFeed
 from quorumbook.client.streams.subscription import Subscription
@@ -50,7 +49,6 @@ class SyncClient(LoopThread):
             raise
         self.orders = BlockingOrderEntry(self, self.client.orders)
         self.order_groups = BlockingOrderGroups(self, self.client.order_groups)
-        self.groups = self.order_groups  # Its name in version 0.1.0.
         self.parlays = BlockingParlays(self, self.client.parlays)
         self.accounts = BlockingAccounts(self, self.client.accounts)
         self.admin = BlockingAdministration(self, self.client.admin)

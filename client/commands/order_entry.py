@@ -39,9 +39,6 @@ from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.terms import EXPIRES_WITH_QUOTE, Intent, SelfTrade, Side, TimeInForce
 
 __all__ = ["CommandSender", "OrderEntry", "ReplyWaiters"]
-Terms = tuple[int, int, int, int, int, int, int]
-MoreTerms = tuple[int, int, int, int, int, int]
-"""Both are released names."""
 _SLOT = rule_of("slot", "int")
 _NO_ORDER_NAMED = (
     "The call named no order, so yours may still be open. The first argument is the market: "

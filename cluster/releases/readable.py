@@ -14,6 +14,7 @@ from typing import Final
 from quorumbook.client.history import location
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.driver import UnprovenServerError, read_versions
+from quorumbook.cluster.releases.old_units import require_current_options
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
@@ -75,6 +76,7 @@ if __name__ == "__main__":
     for _needed in ("cli.app", "cli.commands.upgrade", "operations.releases.upgrading"):
         import_module(f"quorumbook.cluster.{_needed}")
     try:
+        require_current_options(Path("/etc/systemd/system"))
         require_readable(Path(sys.argv[1]))
     except (DeploymentError, ConfigError, UnprovenServerError) as _error:
         sys.exit(str(_error))

@@ -10,7 +10,6 @@ import orjson
 from aiohttp import web
 from eth_keys.datatypes import PrivateKey
 
-from quorumbook.contracts.devchain.accounts import CHAIN_ID as CHAIN_ID  # noqa: PLC0414 - a released name
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
 from quorumbook.contracts.devchain.blocks import Blocks
 from quorumbook.contracts.devchain.kept_blocks import KeptBlocks

@@ -22,9 +22,9 @@ from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.operations.deploy.web import server_key_file
 from quorumbook.cluster.runtime.local.processes import signal_node
 from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.cluster.services.web.installation import server_key_file
 from quorumbook.cluster.services.web.login.logins import key_secret, new_key
 from quorumbook.cluster.services.web.login.server_key import read_server_key
 from quorumbook.cluster.services.web.login.tables import KEYS

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.integration
 @with_nodes
 async def test_order_group_cancels_its_orders_at_its_fill_limit(nodes: list[SingleNode]) -> None:
     async with client_of(nodes, TRADERS[0]) as maker, client_of(nodes, TRADERS[1]) as taker:
-        assert (await maker.groups.limit(3, 50)).result == 3
+        assert (await maker.order_groups.limit(3, 50)).result == 3
         for price in (4_000, 3_900):
             await maker.orders.place(1, Intent.BUY_YES, price, 40, group=3)
         await taker.orders.place(1, Intent.BUY_NO, 6_100, 60)
@@ -31,10 +31,10 @@ async def test_order_group_cancels_its_orders_at_its_fill_limit(nodes: list[Sing
         with pytest.raises(RejectedError) as caught:
             await maker.orders.place(1, Intent.BUY_YES, 3_000, 1, group=3)
         assert caught.value.code == Code.ORDER_GROUP_TRIGGERED
-        await maker.groups.reset(3)
+        await maker.order_groups.reset(3)
         await maker.orders.place(1, Intent.BUY_YES, 3_000, 1, group=3)
-        await maker.groups.trigger(3)
-        await maker.groups.delete(3)
+        await maker.order_groups.trigger(3)
+        await maker.order_groups.delete(3)
         assert await maker.queries.order_groups() == []
 
 

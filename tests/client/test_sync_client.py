@@ -64,7 +64,7 @@ def test_sync_client_trades_and_reads_streams() -> None:
         assert rested.order_id == placed.result
         with pytest.raises(RejectedError):
             trader.orders.cancel(1, order_id=77)
-        trader.groups.limit(1, 5)
+        trader.order_groups.limit(1, 5)
         book = trader.market_data.book(1)
         trader.orders.place_many(
             [NewOrder(market=1, intent=Intent.BUY_YES, price=4_100, lots=7, group=1)]

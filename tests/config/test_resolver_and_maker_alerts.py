@@ -76,7 +76,7 @@ def test_failing_source_and_dispute_raise_alerts_until_an_operator_decides(
         for market in ("1", "2"):
             cluster("market", "close", market)
         with running(
-            cluster, "resolver", port, "--key", str(cluster.deployment.key_file("oracle"))
+            cluster, "resolver", port, "--role-key", str(cluster.deployment.key_file("oracle"))
         ):
             alerts.await_firing({"QuorumbookSourceFails", "QuorumbookResultLate"})
             cluster("resolution", "propose", "2", "0")

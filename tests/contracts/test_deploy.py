@@ -228,6 +228,6 @@ def test_deploy_refuses_a_missing_or_world_readable_key_file(
     people = ["--guardian", terms.guardian, "--fee-owner", terms.fee_owner]
     arguments = ["--rpc", development.url, "--signer", terms.signers[0], *people]
     for name, reason in (("key", "others may read"), ("none", "there is no key file")):
-        key = ["--key", str(tmp_path / name)]
+        key = ["--wallet", str(tmp_path / name)]
         result = CliRunner().invoke(app, ["settlement", "deploy", *arguments, *key])
         assert (result.exit_code, reason in result.output) == (1, True), result.output

@@ -1,4 +1,4 @@
-"""The last release launches an exchange under systemd. It upgrades by the manual, and uses `apply`."""
+"""The last release launches an exchange under systemd. It upgrades, and then uses `apply`."""
 
 import re
 from pathlib import Path

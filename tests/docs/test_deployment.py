@@ -20,8 +20,7 @@ from quorumbook.cluster.runtime.chain.wallet import send
 from quorumbook.cluster.services.settlement.signers.key_signers import read_key
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.deploy import local_account
-from quorumbook.contracts.devchain.accounts import development_keys
-from quorumbook.contracts.devchain.server import CHAIN_ID
+from quorumbook.contracts.devchain.accounts import CHAIN_ID, development_keys
 from tests.support.history.postgresql_server import find_programs
 from tests.support.namespaces.by_hand import (
     BIND,

@@ -40,7 +40,6 @@ def command() -> None:
 @command.command("show", short_help="print the latest audit lines")
 @click.argument("number", type=int)
 @click.option("--log", type=click.Choice(LOGS), help="Only this audit log.")
-@click.option("--book", type=click.Choice(LOGS), hidden=True, help="The old name of --log.")
 @click.option("--event", help="Only this event, for example login_refused.")
 @public_key_option(help="Only public keys that start with these hexadecimal digits.")
 @click.option("--address", help="Only this client address.")
@@ -52,7 +51,6 @@ def command() -> None:
 def show(
     number: int,
     log: str | None,
-    book: str | None,
     event: str | None,
     key: str | None,
     address: str | None,
@@ -69,12 +67,11 @@ def show(
     Example: quorumbook audit show 1 --event login_refused --last 20
     """
     wanted = {"event": event, "address": address}
-    chosen = log or book
     with failures_explained(FileNotFoundError):
         folder = folder_here(data, number)
         lines = [
             line
-            for name in ([chosen] if chosen else LOGS)
+            for name in ([log] if log else LOGS)
             for line in _newest(folder / "audit" / name, wanted, key, last)
         ]
     lines.sort(key=lambda line: line["time_ms"])

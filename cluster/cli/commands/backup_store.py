@@ -10,7 +10,7 @@ import click
 
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.cli.commands.backup_dump import dump_if_due
-from quorumbook.cluster.cli.commands.history.recorder import metrics_option
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
 from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     Period,

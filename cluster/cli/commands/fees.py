@@ -32,7 +32,6 @@ def command() -> None:
     is_flag=True,
     help="Charge a percentage of the price instead of price x (1 - price).",
 )
-@click.option("--flat", is_flag=True, hidden=True, help="The old name of --proportional.")
 @click.option(
     "--taker-bps",
     type=FEE_BPS,
@@ -65,7 +64,6 @@ def create(
     cap: int,
     *,
     proportional: bool,
-    flat: bool,
     data: Path,
 ) -> Result:
     """Create a fee schedule, or return the existing one with the same values.
@@ -77,7 +75,7 @@ def create(
 
     async def work(client: Client) -> int:
         reply = await client.admin.create_fee_schedule(
-            shape=FeeShape.FLAT if proportional or flat else FeeShape.SHAPED,
+            shape=FeeShape.FLAT if proportional else FeeShape.SHAPED,
             taker_bps=taker_bps,
             maker_bps=maker_bps,
             rebate_bps=rebate_bps,

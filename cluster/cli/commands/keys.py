@@ -11,7 +11,6 @@ from nacl.signing import SigningKey
 from quorumbook.cluster.cli.commands.grant_all import grant_all
 from quorumbook.cluster.cli.commands.node_keys import export, install, make, rotate
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
-from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.cli.commands.options.subjects import public_key
 from quorumbook.cluster.cli.commands.options.values import NUMBER, is_key_name
 from quorumbook.cluster.cli.commands.own_keys import grant_database, init_all
@@ -40,8 +39,6 @@ _ROLES = {role.name.lower(): role for role in Role if role is not Role.TRADER}
 
 @click.group(
     "keys",
-    cls=RenamedGroup,
-    old_names={"make": "issue-certificates"},
     short_help="create, show and rotate keys and certificates; grant roles",
 )
 def command() -> None:

@@ -15,7 +15,8 @@ from quorumbook.client.history.location import history_address
 from quorumbook.client.local_cluster import find_cluster, find_vault
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.wallet import Wallet
-from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.history.recorder import node_options
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.history_lag import partial_option, require_current
 from quorumbook.cluster.cli.commands.reporting.currency import money

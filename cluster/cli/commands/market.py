@@ -14,7 +14,6 @@ from quorumbook.cluster.cli.commands.options.amounts import Tick
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.final_steps import confirm_market, yes_option
 from quorumbook.cluster.cli.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
-from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.cli.commands.options.timestamps import TIME, TIME_OR_NEVER
 from quorumbook.cluster.cli.commands.options.titles import (
     Titles,
@@ -57,8 +56,6 @@ from quorumbook.cluster.runtime.venue.votes import with_texts
 
 @click.group(
     "market",
-    cls=RenamedGroup,
-    old_names={"call": "auction", "clearing": "auction-price", "guard": "circuit-breaker"},
     short_help="create, import, open, halt, close, resolve and show markets",
 )
 def command() -> None:

@@ -9,7 +9,8 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import VARIABLE
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.cli.commands.history.recorder import metrics_option, node_options
+from quorumbook.cluster.cli.commands.history.recorder import node_options
+from quorumbook.cluster.cli.commands.options.addresses import metrics_option
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.key_options import role_key_option
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained

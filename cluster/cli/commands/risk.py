@@ -12,7 +12,6 @@ from quorumbook.client.record_types.life_records import KillSwitchRecord, PauseR
 from quorumbook.client.record_types.owner_records import RateLimitRecord, TradingLimitsRecord
 from quorumbook.client.record_types.parlay_records import HouseRecord
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
-from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.cli.commands.options.subjects import subject_number
 from quorumbook.cluster.cli.commands.options.values import NUMBER, SHARES, USDC
 from quorumbook.cluster.cli.commands.reporting.currency import money
@@ -32,8 +31,6 @@ _OF_ACCOUNTS = frozenset({"reduce_only", "open_orders", "positions"})
 
 @click.group(
     "risk",
-    cls=RenamedGroup,
-    old_names={"bounds": "limits"},
     short_help="kill switches, trading limits and agents",
 )
 def command() -> None:

@@ -8,7 +8,6 @@ import click
 from quorumbook.client import Client, Reply
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.market_names import MARKET
-from quorumbook.cluster.cli.commands.options.renamed_commands import RenamedGroup
 from quorumbook.cluster.cli.commands.options.values import NUMBER, SHARES, owner_of
 from quorumbook.cluster.cli.commands.reporting.currency import money
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
@@ -18,8 +17,6 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 @click.group(
     "shares",
-    cls=RenamedGroup,
-    old_names={"unite": "merge-outcomes"},
     short_help="split cash into shares and merge them back, without a trade",
 )
 def command() -> None:

@@ -10,25 +10,13 @@ from typing import Final
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.cluster.operations.launch.checking import of_markets
 from quorumbook.cluster.operations.launch.messages import public_of
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Hosts, VaultTerms
 from quorumbook.cluster.operations.releases.installed import own_release
-from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.config.text_files import read_text
 from quorumbook.contracts.devchain.accounts import CHAIN_ID
 
 _FIRST_HOST: Final = IPv4Address("127.0.74.1")
 _BATCH_SECONDS: Final = 3
-
-
-def check_file(path: Path, file: ExchangeFile, folder: Path) -> None:
-    """Raise DeploymentError for a wrong kind or markets file. Kept for callers of version 0.5.0."""
-    del folder
-    if file.kind != "real":
-        raise DeploymentError(f"`quorumbook up --kind {file.kind}` runs this kind on one machine")
-    for _, reason in of_markets(path, read_text(path), file):
-        raise DeploymentError(reason)
 
 
 def without_placeholders(text: str) -> str:

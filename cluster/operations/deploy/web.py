@@ -37,7 +37,6 @@ from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.cluster.services.web.installation import find_settings
-from quorumbook.cluster.services.web.installation import server_key_file as server_key_file  # noqa: PLC0414 - a released name
 from quorumbook.cluster.services.web.node_addresses import write_node_addresses
 from quorumbook.cluster.services.web.processes import FILE
 from quorumbook.cluster.services.web.settings import load_settings

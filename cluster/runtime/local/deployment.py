@@ -23,7 +23,6 @@ from nacl.signing import SigningKey
 
 from quorumbook.client.local_cluster import authorities_in
 from quorumbook.cluster.runtime.local.folder_lock import locked
-from quorumbook.cluster.runtime.local.node_settings import members_toml as members_toml  # noqa: PLC0414 - a released name
 from quorumbook.cluster.runtime.local.node_settings import node_toml
 from quorumbook.cluster.runtime.local.own_key import own_key_file
 from quorumbook.cluster.runtime.local.ownership import keep_owner_of_new_cluster

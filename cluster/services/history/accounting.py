@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.runtime.venue.position_cost import Position as Position  # noqa: PLC0414 - a released name
+from quorumbook.cluster.runtime.venue.position_cost import Position
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, SELL_YES
 from quorumbook.node.domain.units import PRICE_SCALE
 

@@ -14,7 +14,8 @@ from quorumbook.client.history.event_log import pack_frames
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.services.history.accounting import Accounting, Balance, Position
+from quorumbook.cluster.runtime.venue.position_cost import Position
+from quorumbook.cluster.services.history.accounting import Accounting, Balance
 from quorumbook.cluster.services.history.binding import create_tables
 from quorumbook.cluster.services.history.daily_sums import add_entries, catch_up, mark_summed
 from quorumbook.cluster.services.history.day_candles import CANDLE_COLUMNS, DayCandles

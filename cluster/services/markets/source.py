@@ -10,8 +10,12 @@ from urllib.parse import urlsplit
 
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.written_durations import written_duration
-from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX as SECRET_PREFIX  # noqa: PLC0414 - a released name
-from quorumbook.cluster.services.markets.secret_addresses import VARIABLE, comparable, public
+from quorumbook.cluster.services.markets.secret_addresses import (
+    SECRET_PREFIX,
+    VARIABLE,
+    comparable,
+    public,
+)
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 DEVELOPMENT_CHAINS: Final = (1_337, 31_337)

@@ -29,7 +29,7 @@ from quorumbook.cluster.runtime.catalogue.tables import (
 from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
 from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
-from quorumbook.cluster.services.markets.safeguards import rule_columns as rule_columns  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.markets.safeguards import rule_columns
 from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
 from quorumbook.cluster.services.markets.source import repair_text, source_in_use
 

@@ -164,7 +164,7 @@ def test_missing_certificates_are_issued_and_existing_ones_kept(deployment: Depl
         file.unlink()
     with pytest.raises(CredentialsError, match="quorumbook keys issue-certificates"):
         Credentials(deployment.folder(2), peers=True, clients=False)
-    code, output = keys(deployment, "make", "--json")
+    code, output = keys(deployment, "issue-certificates", "--json")
 
     assert (code, len(json.loads(output)["made"])) == (0, 1)
     assert Credentials(deployment.folder(2), peers=True, clients=True).peers is not None
@@ -180,7 +180,7 @@ def test_missing_certificate_authority_is_not_replaced_by_a_new_one(deployment: 
     kept.rename(deployment.root / "elsewhere")
     for file in (deployment.folder(2) / FOLDER).iterdir():
         file.unlink()
-    code, output = keys(deployment, "make")
+    code, output = keys(deployment, "issue-certificates")
 
     assert code == 1
     assert "authority.pem back" in " ".join(output.split())

@@ -39,7 +39,7 @@ def sign(where: Signer, header: Header = FIRST, payload: bytes = PAYLOAD) -> byt
 
 def command(folder: Path, record: Path | None = None) -> list[str]:
     """Return the command that starts a signer with the key in `folder`."""
-    options = ["--socket", folder / "signer.sock", "--key", f"file:{folder / 'key'}"]
+    options = ["--socket", folder / "signer.sock", "--signer-key", f"file:{folder / 'key'}"]
     options += ["--record", record or folder / "signed"]
     program = [sys.executable, "-c", "from quorumbook.cluster.cli.app import main; main()"]
     return [*program, "settlement", "signer", "--json", *map(str, options)]

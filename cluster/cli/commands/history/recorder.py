@@ -12,8 +12,7 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.cli.commands.options.addresses import Place as Place  # noqa: PLC0414 - a released name
-from quorumbook.cluster.cli.commands.options.addresses import metrics_option as metrics_option  # noqa: PLC0414 - a released name
+from quorumbook.cluster.cli.commands.options.addresses import Place, metrics_option
 from quorumbook.cluster.cli.commands.options.backup_options import (
     KeyChoice,
     backup_failures_explained,

@@ -1,4 +1,4 @@
-"""The five options that were all called `--key`. Each has its own name, and accepts the old one."""
+"""The options for the five kinds of key. Each has its own name, so that nobody mixes them up."""
 
 from collections.abc import Callable
 from functools import partial
@@ -8,24 +8,11 @@ from typing import Any, Final, TypeVar
 import click
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
-_OLD_NAME: Final = "--key"
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 
 
-class _KeyOption(click.Option):
-    """Help and messages show only the new name."""
-
-    def get_help_record(self, ctx: click.Context) -> tuple[str, str] | None:
-        record = super().get_help_record(ctx)
-        return record and (record[0].replace(f", {_OLD_NAME} ", " "), record[1])
-
-    def get_error_hint(self, ctx: click.Context | None) -> str:
-        del ctx
-        return f"'{self.opts[0]}'"
-
-
 def _option(name: str, parameter: str = "key", **settings: Any) -> Callable[[_Command], _Command]:  # noqa: ANN401 - click's own
-    return click.option(name, _OLD_NAME, parameter, cls=_KeyOption, **settings)
+    return click.option(name, parameter, **settings)
 
 
 role_key_option: Final = partial(_option, "--role-key", type=_FILE)

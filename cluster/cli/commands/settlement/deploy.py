@@ -66,9 +66,9 @@ def devchain(
 
     Example: quorumbook settlement devchain --port 8545
     """
-    from quorumbook.contracts.devchain.accounts import MNEMONIC
+    from quorumbook.contracts.devchain.accounts import CHAIN_ID, MNEMONIC
     from quorumbook.contracts.devchain.methods import Depths
-    from quorumbook.contracts.devchain.server import CHAIN_ID, Settings, run
+    from quorumbook.contracts.devchain.server import Settings, run
 
     def tell(address: str) -> None:
         if as_json:

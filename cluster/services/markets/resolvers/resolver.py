@@ -23,7 +23,7 @@ from quorumbook.cluster.services.markets.edited_rules import (
 )
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.model import MarketsFileError, evidence_hash
-from quorumbook.cluster.services.markets.resolvers.cases import Case as Case  # noqa: PLC0414 - a released name
+from quorumbook.cluster.services.markets.resolvers.cases import Case
 from quorumbook.cluster.services.markets.resolvers.findings import (
     Finding,
     agreed_result,

@@ -20,7 +20,8 @@ from quorumbook.client.event_types.private_events import (
 from quorumbook.client.parlay_legs import ParlayLeg, is_parlay
 from quorumbook.client.record_types.records import OrderRecord
 from quorumbook.cluster.services.web.views.delay_results import DelayEnd, after_delay
-from quorumbook.cluster.services.web.views.order_views import Money, Order, Placed, placed_for
+from quorumbook.cluster.services.web.views.meaning import Order
+from quorumbook.cluster.services.web.views.order_views import Money, Placed, placed_for
 from quorumbook.node.domain.terms import CloseReason, Liquidity, OrderFlag
 
 _ON_ARRIVAL: Final = frozenset(

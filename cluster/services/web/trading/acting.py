@@ -33,7 +33,8 @@ from quorumbook.cluster.services.web.http.problems import (
     problem_of,
 )
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
-from quorumbook.cluster.services.web.views.order_views import SIDES, Order, Side
+from quorumbook.cluster.services.web.views.meaning import Order
+from quorumbook.cluster.services.web.views.order_views import SIDES, Side
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Scope
 

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.cluster.services.web.http.problems import refused
-from quorumbook.cluster.services.web.views.order_views import Order
+from quorumbook.cluster.services.web.views.meaning import Order
 
 WAIT_SECONDS: Final = 10.0
 """For earlier requests. An order that has waited longer is stale, and is refused."""

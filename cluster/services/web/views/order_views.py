@@ -29,8 +29,11 @@ from quorumbook.cluster.services.web.views.amounts import (
     shares_text,
     write_amount,
 )
-from quorumbook.cluster.services.web.views.meaning import Order as Order  # noqa: PLC0414 - a released name
-from quorumbook.cluster.services.web.views.meaning import OrderTerms, change_terms, order_terms
+from quorumbook.cluster.services.web.views.meaning import (
+    OrderTerms,
+    change_terms,
+    order_terms,
+)
 from quorumbook.cluster.services.web.views.order_tags import as_signed
 from quorumbook.node.domain.terms import Intent, Liquidity, OrderFlag, SelfTrade, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND

@@ -90,24 +90,6 @@ def test_commands_for_old_vaults_are_listed_last() -> None:
     assert re.findall(r"^  ([a-z]+) ", last, re.MULTILINE) == ["payouts", "split"]
 
 
-@pytest.mark.parametrize(
-    ("path", "name"),
-    [
-        ("history record", "--role-key"),
-        ("settlement exit", "--wallet"),
-        ("settlement signer", "--signer-key"),
-        ("history publish", "--tls-key"),
-        ("audit show", "--public-key"),
-    ],
-)
-def test_old_name_key_means_the_same_as_each_new_name(path: str, name: str) -> None:
-    def values(*words: str) -> dict[str, Any]:
-        return LEAVES[path].make_context(path, list(words), resilient_parsing=True).params
-
-    assert values("--key", __file__) == values(name, __file__) != values()
-    assert f"  {name} " in run(*path.split(), "--help")[1]
-
-
 @pytest.mark.integration
 def test_top_level_help_imports_no_slow_modules() -> None:
     program = (
@@ -201,12 +183,12 @@ def test_command_without_a_cluster_exits_1_with_a_clear_error(
         ("order", "cancel", "a", "--all", "--market", "1", "--event", "1"),
         ("order", "cancel", "a", "--market", "1", "--order", "1", "--side", "bid"),
         ("order", "quote", "a", "--market", "1"),
-        ("market", "guard", "1"),
+        ("market", "circuit-breaker", "1"),
         ("market", "grid", "1"),
         ("market", "times", "1"),
         ("group", "limit", "a", "1", "0"),
         ("risk", "stop", "account"),
-        ("risk", "bounds", "market", "1", "--reduce-only"),
+        ("risk", "limits", "market", "1", "--reduce-only"),
         ("risk", "stop", "market", "0"),
         ("order", "amend", "a", "--market", "1", "--order", "1"),
         ("order", "amend", "a", "--market", "1", "--shares", "1"),

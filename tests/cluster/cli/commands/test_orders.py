@@ -22,7 +22,7 @@ def test_orders_are_placed_previewed_and_amended_in_a_market_created_like_anothe
     first = str(
         qb("market", "create", event, "Mon", "--tick", "100", "--taker-fee-bps", "100")["market"]
     )
-    qb("risk", "bounds", "market", first, "--order-value", "50")
+    qb("risk", "limits", "market", first, "--order-value", "50")
     market = str(qb("market", "create", event, "Tue", "--like", first, "--open")["market"])
     missing = qb("market", "create", event, "Wed", "--like", "9", code=1)
     qb("market", "times", market, "--closes", LATE, "--starts", "2099-01-01T00:00:00Z")
@@ -62,7 +62,7 @@ def test_shares_split_merge_convert_and_unite_commands_update_positions(
     qb("shares", "merge", "alice", red, "2")
     unknown = qb("shares", "convert", "alice", event, "3", "9", code=1)
     converted = qb("shares", "convert", "alice", event, "3", red)
-    qb("shares", "unite", "alice", event, "3")
+    qb("shares", "merge-outcomes", "alice", event, "3")
     stopped = qb("risk", "stop", "account", "alice", "--by", "alice")
     qb("risk", "lift", "account", "alice", "--by", "alice")
     late = qb("shares", "redeem", "alice", red, code=1)

@@ -6,7 +6,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from quorumbook.client.history.records import EntryType
-from quorumbook.cluster.services.history.accounting import Accounting, Balance, Position
+from quorumbook.cluster.runtime.venue.position_cost import Position
+from quorumbook.cluster.services.history.accounting import Accounting, Balance
 from quorumbook.cluster.services.history.event_rows import EventRows
 from quorumbook.node.domain.terms import NET
 from quorumbook.node.engine.venue import Venue

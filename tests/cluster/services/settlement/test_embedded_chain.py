@@ -94,7 +94,7 @@ def test_new_cluster_settles_automatically_before_and_after_a_restart(qb: Termin
     qb("account", "withdraw", "bob", "7")
     await_settled(qb.data)
     assert qb("settlement", "claim", "bob", "--now")["paid"] == 7_000_000
-    wallet = ("--key", str(qb.data / "chain" / "bob.key"))
+    wallet = ("--wallet", str(qb.data / "chain" / "bob.key"))
     assert "has 7000000 micro-USDC" in qb("account", "deposit", "bob", "8", *wallet, code=1)
     qb("account", "deposit", "bob", "7", *wallet)
     qb("settlement", "exit", *wallet)
@@ -119,7 +119,7 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
     for name, process in found(qb.data).items():
         if name != "chain" and process is not None:
             os.kill(process, signal.SIGTERM)
-    wallet = ("--key", str(qb.data / "chain" / "alice.key"))
+    wallet = ("--wallet", str(qb.data / "chain" / "alice.key"))
     qb("settlement", "exit", *wallet)
     vault = bound_vault(qb.data)
     assert vault is not None
@@ -134,7 +134,7 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
     signatures = []
     for number in (1, 3):
         key = f"file:{qb.data}/settler-{number}/signer.key"
-        words = ["settlement", "prices", "sign", file, "--key", key, "--json"]
+        words = ["settlement", "prices", "sign", file, "--signer-key", key, "--json"]
         signature = json.loads(CliRunner().invoke(app, words).stdout)["signature"]
         signatures += ["--signature", signature]
     qb("settlement", "prices", "settle", file, *signatures)
@@ -193,5 +193,5 @@ def test_cluster_with_a_vault_refuses_accounts_that_the_vault_could_not_pay(
 
     assert "first deposit" in cluster("account", "create", "alice", code=1)
     for account, reason in (("bob", "placeholder address"), (side, "is a subaccount")):
-        wallet = ("--key", "wallet.key", "--rpc", "http://127.0.0.1:1")
+        wallet = ("--wallet", "wallet.key", "--rpc", "http://127.0.0.1:1")
         assert reason in cluster("account", "deposit", account, "1", *wallet, code=1)

@@ -57,7 +57,7 @@ class Owner:
         file.write_text(development_keys()[number].hex())
         place = ("--rpc", development.url, "--vault", development.deployed.address)
         self._place = (*place, "--data", str(folder / "nowhere"))
-        self._key = ("--key", str(file))
+        self._key = ("--wallet", str(file))
 
     def __call__(self, *words: str, code: int = 0) -> Any:
         """Run a command that signs; return its JSON, or its error output."""
@@ -142,7 +142,7 @@ def test_quorum_can_settle_prices_in_a_frozen_vault(chain_url: str, tmp_path: Pa
         key = tmp_path / f"signer-{number}.key"
         key.touch(mode=0o600)
         key.write_text(development_keys()[number].hex())
-        words = ["settlement", "prices", "sign", file, "--key", f"file:{key}", "--json"]
+        words = ["settlement", "prices", "sign", file, "--signer-key", f"file:{key}", "--json"]
         signature = json.loads(CliRunner().invoke(app, words).stdout)["signature"]
         signatures += ["--signature", signature]
 

@@ -74,7 +74,7 @@ class Operators:
         options = []
         for key in keys:
             file = self._keep("mine", key)
-            words = ("sign", self.proposal, "--key", f"file:{file}")
+            words = ("sign", self.proposal, "--signer-key", f"file:{file}")
             options += ["--signature", self.type(*words, configured=False)["signature"]]
         return options
 

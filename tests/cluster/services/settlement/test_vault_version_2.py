@@ -41,7 +41,7 @@ def signed(file: str, group: str, folder: Path) -> list[str]:
         key = folder / f"signer-{number}.key"
         key.touch(mode=0o600)
         key.write_text(development_keys()[number].hex())
-        words = ["settlement", group, "sign", file, "--key", f"file:{key}", "--json"]
+        words = ["settlement", group, "sign", file, "--signer-key", f"file:{key}", "--json"]
         result = CliRunner().invoke(app, words)
         assert result.exit_code == 0, result.output
         options += ["--signature", json.loads(result.stdout)["signature"]]

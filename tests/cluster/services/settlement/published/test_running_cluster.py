@@ -71,7 +71,7 @@ def steal(vault: BoundVault) -> None:
 
 
 def signatures(group: str, file: Path, keys: list[Path]) -> list[str]:
-    signed = [run(group, "sign", file, "--key", f"file:{key}")["signature"] for key in keys]
+    signed = [run(group, "sign", file, "--signer-key", f"file:{key}")["signature"] for key in keys]
     return [f"--signature={one}" for one in signed]
 
 
@@ -131,7 +131,7 @@ def test_cluster_goes_on_after_an_undo_and_owners_leave_after_it_is_deleted(
         shutil.rmtree(folder)
     place = ("--rpc", vault.url, "--vault", vault.deployed.address, "--data", file.with_name("no"))
     alice, bob = (
-        ("--key", cluster.data / "chain" / f"{one}.key", *place) for one in ("alice", "bob")
+        ("--wallet", cluster.data / "chain" / f"{one}.key", *place) for one in ("alice", "bob")
     )
     assert run("audit", *place)["findings"] == []
     run("exit", *alice)
