@@ -11,21 +11,7 @@ not_in_nav: |
   # Reached from sdk.md and rest-api.md.
   /reference/sdk-*.md
   /reference/rest-api-*.md
-  # Short pages at the paths that released alerts and messages name.
-  /deployment.md
-  /history.md
-  /monitoring.md
-  /operations.md
-  /security.md
   /settlement.md
-  /web.md
-  /exchange/rehearsal.md
-  /exchange/containers.md
-  /auditors/old-vault-security.md
-  /exchange/history-databases.md
-  /exchange/publishing-events.md
-  /exchange/parquet-pipeline.md
-  /on-call/machines.md
 
 theme:
   name: readthedocs

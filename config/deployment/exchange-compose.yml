@@ -1,6 +1,6 @@
 # A whole exchange on one machine. `quorumbook create --compose` adds a service for each program,
 # and writes this file into the exchange's folder as compose.yml, where its paths begin.
-# docs/exchange/containers.md has the commands.
+# docs/exchange/deployment.md has the commands.
 
 x-program: &program
   image: localhost/quorumbook

@@ -745,7 +745,7 @@ groups:
         labels: { severity: none }
         annotations:
           summary: "Prometheus and Alertmanager work"
-          runbook_url: docs/on-call/machines.md#the-heartbeat-has-stopped
+          runbook_url: docs/on-call/lost-machines.md#the-heartbeat-has-stopped
 
       - alert: QuorumbookNotificationsFail
         # Alertmanager tries again every minute, so a single failure has lost nothing.
@@ -785,7 +785,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not report its disks"
-          runbook_url: docs/on-call/machines.md#a-machine-is-out-of-date
+          runbook_url: docs/on-call/lost-machines.md#a-machine-is-out-of-date
 
       - alert: QuorumbookMachineOutOfDate
         expr: |
@@ -795,7 +795,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot update its settings, quorum or certificates"
-          runbook_url: docs/on-call/machines.md#a-machine-is-out-of-date
+          runbook_url: docs/on-call/lost-machines.md#a-machine-is-out-of-date
 
       - alert: QuorumbookMachineDiskFillsUp
         expr: |
@@ -805,7 +805,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.path }} on {{ $labels.instance }} is 80% full, or will be full in two weeks"
-          runbook_url: docs/on-call/machines.md#a-disk-fills-up
+          runbook_url: docs/on-call/lost-machines.md#a-disk-fills-up
 
       - alert: QuorumbookMachineDiskFull
         expr: |
@@ -814,14 +814,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.path }} on {{ $labels.instance }} is 95% full"
-          runbook_url: docs/on-call/machines.md#a-disk-fills-up
+          runbook_url: docs/on-call/lost-machines.md#a-disk-fills-up
 
       - alert: QuorumbookDumpMissing
         expr: quorumbook_machine_dump_age_seconds / 86400 > 8
         labels: { severity: warning }
         annotations:
           summary: "The weekly dump of the database on {{ $labels.instance }} is overdue"
-          runbook_url: docs/on-call/machines.md#dumps-of-the-database
+          runbook_url: docs/on-call/lost-machines.md#dumps-of-the-database
 
       - alert: QuorumbookDatabaseWithoutPrimary
         expr: max by (job) (quorumbook_machine_database_primary) == 0

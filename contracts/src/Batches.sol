@@ -46,7 +46,7 @@ abstract contract Batches is KeyRotation, Pools, Withdrawals {
 
     /// @notice Settle a batch.
     /// @param header What was signed beside the payload.
-    /// @param payload Pools that begin, positions, prices, payouts, cash, withdrawals: see docs/settlement.md.
+    /// @param payload Pools that begin, positions, prices, payouts, cash, withdrawals: see docs/auditors/vault-accounting.md.
     /// @param signatures Exactly `threshold` of 65 bytes, by signers in ascending order.
     function settle(Header calldata header, bytes calldata payload, bytes calldata signatures)
         external

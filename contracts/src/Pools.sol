@@ -7,7 +7,7 @@ import {Ledger} from "./Ledger.sol";
 /// @title Pools: the collateral behind positions
 /// @notice A pool is one market, or all markets of an exclusive event (of which exactly one wins). Its number is that of
 /// its first market. If in every market of a pool longs less shorts are the same number p of sets, then whatever wins,
-/// the pool owes p + all shorts, and that is what is locked: see docs/settlement.md for the proof. A single market has
+/// the pool owes p + all shorts, and that is what is locked: see docs/auditors/vault-accounting.md for the proof. A single market has
 /// p = 0: as many long as short.
 /// @dev Prices are in units of 0.0001 USDC and positions in lots of 0.01 share, so price times lots is exactly
 /// micro-USDC: nothing rounds.

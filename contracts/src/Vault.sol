@@ -9,7 +9,7 @@ import {Quorum} from "./Quorum.sol";
 import {Withdrawals} from "./Withdrawals.sol";
 
 /// @title Vault: the USDC of a Quorumbook venue, and the ledger of whose it is
-/// @notice Immutable: no proxy, no owner. docs/settlement.md says whom it trusts with what.
+/// @notice Immutable: no proxy, no owner. docs/auditors/security.md says whom it trusts with what.
 contract Vault is Exits {
     /// @param usdc_ Circle's USDC of this chain.
     /// @param guardian_ Who may pause, return withdrawals and veto keys.

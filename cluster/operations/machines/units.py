@@ -88,7 +88,7 @@ InaccessiblePaths=-/var/lib/quorumbook-signer"""
 REPORTER: Final = ProgramKind(
     name="reporter",
     title="reporter of this machine's disks and settings",
-    page="on-call/machines.md",
+    page="on-call/lost-machines.md",
     command="machine report --metrics {metrics} --folder /var/lib/quorumbook-machine --json",
     port=17,
     job="quorumbook-machine",
@@ -97,7 +97,7 @@ REPORTER: Final = ProgramKind(
 SYNC: Final = ProgramKind(
     name="sync",
     title="sync of settings, quorum and certificates",
-    page="on-call/machines.md",
+    page="on-call/lost-machines.md",
     command="machine sync --json",
     unit=f"""{_AS_ROOT}
 # It also installs units, and the settings of Debian's servers and of apt.
@@ -108,7 +108,7 @@ Nice=5""",
 DUMP: Final = ProgramKind(
     name="dump",
     title="weekly dump of the database",
-    page="on-call/machines.md",
+    page="on-call/lost-machines.md",
     command="machine dump --if-due --json",
     unit=f"{_AS_ROOT}\nTimeoutStartSec=2d\nNice=19",
 )

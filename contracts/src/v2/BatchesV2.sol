@@ -43,7 +43,7 @@ abstract contract BatchesV2 is WithdrawalsV2 {
 
     /// @notice Settle a batch.
     /// @param header What was signed beside the payload.
-    /// @param payload Pools that begin, positions, prices, payouts, cash, withdrawals, later dates: see docs/settlement.md.
+    /// @param payload Pools that begin, positions, prices, payouts, cash, withdrawals, later dates: see docs/auditors/vault-accounting.md.
     /// @param signatures Exactly `threshold` of 65 bytes, by signers in ascending order.
     function settle(Header calldata header, bytes calldata payload, bytes calldata signatures)
         external

@@ -12,7 +12,7 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 /// @title VaultV2: the USDC of a Quorumbook exchange, and the record of whose it is
 /// @notice Immutable, and without an owner. A chain accepts at most 24,576 bytes of code in one contract. So what happens
 /// daily is here, and the rest is in the extension, which this contract creates and runs on its own storage. Users call
-/// this address for everything. docs/security.md says whom the vault trusts with what.
+/// this address for everything. docs/auditors/security.md says whom the vault trusts with what.
 contract VaultV2 is BatchParts {
     using Address for address;
 
