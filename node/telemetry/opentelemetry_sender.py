@@ -1,7 +1,4 @@
-"""Sends spans with OpenTelemetry's exporter, which reads its own variables and retries.
-
-Importing this module needs the extra `opentelemetry`.
-"""
+"""Sends spans with OpenTelemetry's exporter, which reads its own variables and retries."""
 
 import logging
 import os

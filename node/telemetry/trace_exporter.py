@@ -1,7 +1,6 @@
 """Sends traces to a receiver of OTLP over HTTP, in a thread.
 
 Nothing waits for it: traces that find no room, or no receiver, are dropped and counted.
-OpenTelemetry's exporter sends them if it is installed, otherwise a plain request does.
 """
 
 from collections import deque

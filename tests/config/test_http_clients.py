@@ -21,7 +21,6 @@ from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedEr
 from quorumbook.cluster.services.markets.source import JsonAddress
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
-from quorumbook.node.telemetry import trace_senders
 from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender
 from tests.node.telemetry.test_trace_senders import SPANS
 from tests.support.paths import ROOT
@@ -66,11 +65,6 @@ def prometheus(url: str, seconds: float, patch: pytest.MonkeyPatch) -> None:
     firing_alerts.firing_alerts(url)
 
 
-def plain_traces(url: str, seconds: float, patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(trace_senders, "_TIMEOUT_SECONDS", seconds)
-    trace_senders.PlainSender(url, {}).send()
-
-
 def opentelemetry(url: str, seconds: float, patch: pytest.MonkeyPatch) -> None:
     patch.setenv("OTEL_EXPORTER_OTLP_TIMEOUT", str(seconds))
     with closing(OpenTelemetrySender(url, {})) as sender:
@@ -98,7 +92,7 @@ def backups(url: str, seconds: float, patch: pytest.MonkeyPatch) -> None:
 
 CLIENTS: Final = (
     *(settler, vault_command, resolver, picture, prometheus),
-    *(plain_traces, opentelemetry, mcp_server, backups),
+    *(opentelemetry, mcp_server, backups),
 )
 each_client = pytest.mark.parametrize("ask", CLIENTS, ids=lambda one: one.__name__)
 

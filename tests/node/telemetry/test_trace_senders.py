@@ -1,16 +1,15 @@
-"""Traces reach a receiver with OpenTelemetry's exporter, and without it."""
+"""Traces reach a receiver with OpenTelemetry's exporter."""
 
-import sys
 from collections.abc import Iterator
 
 import pytest
 from structlog.testing import capture_logs
 
+from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender
 from quorumbook.node.telemetry.otlp import INTERNAL, SERVER, Link, Span
-from quorumbook.node.telemetry.trace_senders import Sender, is_tracing_on, open_sender
+from quorumbook.node.telemetry.trace_senders import is_tracing_on, open_sender
 from tests.support.node.trace_receiver import TraceReceiver, trace_receiver
 
-pytest.importorskip("opentelemetry.exporter.otlp.proto.http")
 pytestmark = pytest.mark.integration
 
 RESOURCE: dict[str, str | int] = {"service.name": "a test", "node": 2}
@@ -28,12 +27,7 @@ def receiver() -> Iterator[TraceReceiver]:
         yield running
 
 
-def uninstall_exporter(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Make the import fail as it does without the extra."""
-    monkeypatch.setitem(sys.modules, "quorumbook.node.telemetry.opentelemetry_sender", None)
-
-
-def send(sender: Sender) -> None:
+def send(sender: OpenTelemetrySender) -> None:
     """Send one trace."""
     try:
         sender.add(SPANS)
@@ -42,14 +36,14 @@ def send(sender: Sender) -> None:
         sender.close()
 
 
-def test_opentelemetry_and_built_in_senders_send_the_same_spans(
-    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    send(open_sender(receiver.endpoint, RESOURCE))
-    uninstall_exporter(monkeypatch)
-    send(open_sender(receiver.endpoint + "/", RESOURCE))
-    assert len(receiver.spans) == 4
-    assert receiver.spans[:2] == receiver.spans[2:]
+@pytest.mark.parametrize("ending", ["", "/"])
+def test_spans_reach_the_receiver(receiver: TraceReceiver, ending: str) -> None:
+    send(open_sender(receiver.endpoint + ending, RESOURCE))
+    assert [(span.name, span.resource) for span in receiver.spans] == [
+        ("PLACE", RESOURCE),
+        ("apply", RESOURCE),
+    ]
+    assert receiver.spans[0].attributes == SPANS[0].attributes
 
 
 def test_otel_variables_set_endpoint_token_and_service_name(
@@ -79,20 +73,6 @@ def test_malformed_otel_header_is_reported_without_logging_the_token(
         open_sender(receiver.endpoint, RESOURCE).close()
     assert [line["event"] for line in logs] == ["trace_variable_invalid"]
     assert "secret" not in str(logs)
-
-
-def test_otel_variables_are_reported_when_the_exporter_is_not_installed(
-    receiver: TraceReceiver, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    uninstall_exporter(monkeypatch)
-    monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint)
-    open_sender("", RESOURCE).send()  # The address alone needs no package.
-    with capture_logs() as logs:
-        open_sender(receiver.endpoint, RESOURCE)
-    assert logs[0]["variables"] == ["OTEL_EXPORTER_OTLP_ENDPOINT"]
-    monkeypatch.setenv("OTEL_EXPORTER_OTLP_HEADERS", "Authorization=token")
-    with pytest.raises(ValueError, match=r"HEADERS .*quorumbook\[opentelemetry\]"):
-        open_sender("", RESOURCE)
 
 
 def test_otel_variables_turn_tracing_on_and_off(monkeypatch: pytest.MonkeyPatch) -> None:
