@@ -6,11 +6,12 @@ from contextlib import aclosing
 from typing import Final
 
 import aiohttp
+from tenacity import AsyncRetrying
 
 from quorumbook.config.outgoing.certificates import tls_context
+from quorumbook.config.outgoing.course import Course, Try, retry_options
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, too_long
 from quorumbook.config.outgoing.proxies import usable_proxy_of
-from quorumbook.config.outgoing.retries import Tries, Try
 
 _FAILURES: Final = (
     (TimeoutError, Failure.TIMEOUT),
@@ -83,29 +84,25 @@ class Connections:
 
     async def fetch(self, request: Request) -> Answer:
         """Return the answer to a request, with any status. Raises RequestError."""
-        tries = Tries(request)
-        while True:
-            outcome: Answer | RequestError
-            try:
-                async with asyncio.timeout(tries.seconds_left):
-                    outcome = await self._send(request, tries.next())
-            except RequestError as error:
-                outcome = error
-            except (aiohttp.ClientError, OSError, ValueError) as error:
-                outcome = _explained(error)
-            pause = tries.pause_after(outcome)
-            if pause is None:
-                break
-            await asyncio.sleep(pause)
-        if isinstance(outcome, RequestError):
-            raise outcome
-        return outcome
+        return await AsyncRetrying(**retry_options(request))(self._try, request, Course(request))
 
     async def aclose(self) -> None:
         """Close all connections."""
         session, self._session = self._session, None
         if session is not None:
             await session.close()
+
+    async def _try(self, request: Request, course: Course) -> Answer:
+        try:
+            async with asyncio.timeout(course.seconds_left):
+                while True:
+                    answer = await self._send(request, course.next())
+                    if not course.follow(answer):
+                        return answer
+        except RequestError:
+            raise
+        except (aiohttp.ClientError, OSError, ValueError) as error:
+            raise _explained(error) from None
 
     async def _send(self, request: Request, one: Try) -> Answer:
         if self._session is None:

@@ -1,6 +1,5 @@
 """Sends requests from code that may block."""
 
-import time
 from collections.abc import Callable
 from concurrent.futures import Future
 from contextlib import closing
@@ -9,9 +8,11 @@ from threading import Thread
 from typing import Any, Final, TypeVar
 
 import urllib3
+from tenacity import Retrying
 from urllib3 import exceptions
 
 from quorumbook.config.outgoing.certificates import tls_context
+from quorumbook.config.outgoing.course import Course, Try, basic_authentication, retry_options
 from quorumbook.config.outgoing.messages import (
     Answer,
     Failure,
@@ -21,7 +22,6 @@ from quorumbook.config.outgoing.messages import (
     too_long,
     url_of,
 )
-from quorumbook.config.outgoing.retries import Tries, Try, basic_authentication
 
 _Result = TypeVar("_Result")
 _PART_BYTES: Final = 1 << 16
@@ -78,20 +78,7 @@ class Connections:
 
     def fetch(self, request: Request) -> Answer:
         """Return the answer to a request, with any status. Raises RequestError."""
-        tries = Tries(request)
-        while True:
-            outcome: Answer | RequestError
-            try:
-                outcome = within(tries.seconds_left, lambda: self._send(request, tries))
-            except RequestError as error:
-                outcome = error
-            pause = tries.pause_after(outcome)
-            if pause is None:
-                break
-            time.sleep(pause)
-        if isinstance(outcome, RequestError):
-            raise outcome
-        return outcome
+        return Retrying(**retry_options(request))(self._try, request, Course(request))
 
     def close(self) -> None:
         """Close all connections."""
@@ -100,15 +87,21 @@ class Connections:
                 pools.pools[key].close()
             pools.clear()
 
-    def _send(self, request: Request, tries: Tries) -> Answer:
-        one = tries.next()
+    def _try(self, request: Request, course: Course) -> Answer:
+        while True:
+            answer = within(course.seconds_left, lambda: self._send(request, course))
+            if not course.follow(answer):
+                return answer
+
+    def _send(self, request: Request, course: Course) -> Answer:
+        one = course.next()
         try:
             response = self._pool(one).urlopen(
                 request.method,
                 one.url,
                 body=request.body or None,
                 headers=one.headers,
-                timeout=tries.seconds_left or 0.001,
+                timeout=course.seconds_left or 0.001,
                 retries=False,
                 redirect=False,
                 preload_content=False,
@@ -118,7 +111,7 @@ class Connections:
         except _ERRORS as error:
             raise RequestError(_failure(error)) from None
         try:
-            return Answer(response.status, response.headers, _content(response, request, tries))
+            return Answer(response.status, response.headers, _content(response, request, course))
         finally:
             response.close()  # After a whole answer, the connection is back in its pool.
             response.release_conn()
@@ -138,9 +131,9 @@ class Connections:
         return self._pools[key]
 
 
-def _content(response: urllib3.BaseHTTPResponse, request: Request, tries: Tries) -> bytes:
+def _content(response: urllib3.BaseHTTPResponse, request: Request, course: Course) -> bytes:
     content = bytearray()
-    while tries.seconds_left:
+    while course.seconds_left:
         try:
             part = response.read1(_PART_BYTES, decode_content=True)
         except _ERRORS as error:

@@ -13,6 +13,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
 from quorumbook.config.outgoing import asynchronous, blocking, retries
+from quorumbook.config.outgoing.course import Course
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry, shown
 from quorumbook.config.outgoing.proxies import proxy_of
 from tests.support.web_server import Act, answers, drips, name_proxy, sends, web_server
@@ -92,7 +93,7 @@ def test_no_proxy_names_domains_networks_and_ports(
 
 def test_processes_of_the_exchange_are_asked_directly(monkeypatch: pytest.MonkeyPatch) -> None:
     name_proxy(monkeypatch, "proxy.invalid:3128")
-    assert retries.Tries(Request(ELSEWHERE, is_internal=True)).next().proxy is None
+    assert Course(Request(ELSEWHERE, is_internal=True)).next().proxy is None
 
 
 @pytest.mark.parametrize(
@@ -149,7 +150,7 @@ def test_dropped_write_is_repeated_only_if_it_is_idempotent(fetch: Fetch) -> Non
 )
 def test_retry_after_has_seconds_or_a_date_by_the_servers_clock(header: str) -> None:
     answer = Answer(503, {"Retry-After": header, "Date": "Sun, 06 Nov 1994 08:49:37 GMT"}, b"")
-    assert retries.Tries(Request(ELSEWHERE, seconds=600)).pause_after(answer) == 7
+    assert retries.pause_after(answer, 1) == 7
 
 
 def test_redirect_to_another_server_takes_no_secret_along(fetch: Fetch) -> None:
