@@ -36,7 +36,7 @@ def test_only_modules_that_escape_text_write_to_the_terminal() -> None:
 
 
 def test_markup_features_of_rich_are_not_imported() -> None:
-    """Rich's tables interpret markup, so only its cell widths and plain text are used."""
+    """Rich's tables interpret markup, so only its plain text and its changing line are used."""
     imported = {
         name
         for path in CLUSTER.rglob("*.py")
@@ -46,4 +46,4 @@ def test_markup_features_of_rich_are_not_imported() -> None:
         if name.split(".")[0] == "rich"
     }
 
-    assert imported == {"rich.cells", "rich.text"}
+    assert imported == {"rich.console", "rich.live", "rich.text"}

@@ -1,13 +1,15 @@
 """The progress of a long command, on stderr, so that stdout has only the result."""
 
-import shutil
 import sys
 import time
 from types import TracebackType
-from typing import Final, Self
+from typing import TYPE_CHECKING, Final, Self
 
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.visible_text import visible
+
+if TYPE_CHECKING:
+    from rich.live import Live
 
 _TERMINAL_SECONDS: Final = 0.1
 _LINE_SECONDS: Final = 15.0
@@ -24,7 +26,7 @@ class Progress:
         self._in_terminal = sys.stderr.isatty()
         self._quiet = quiet and not self._in_terminal
         self._next = time.monotonic() + (0 if self._in_terminal else _LINE_SECONDS)
-        self._shown = 0
+        self._line: Live | None = None
 
     def __enter__(self) -> Self:
         """Return the object itself."""
@@ -37,7 +39,7 @@ class Progress:
         trace: TracebackType | None,
     ) -> None:
         """Remove the line."""
-        self._replace_line("")
+        self._remove_line()
 
     def __call__(self, step: str) -> None:
         """Show the current step, unless another one was shown just before."""
@@ -46,20 +48,35 @@ class Progress:
             return
         if self._in_terminal:
             self._next = now + _TERMINAL_SECONDS
-            self._replace_line(step)
+            self._show_line(step)
         else:
             self._next = now + _LINE_SECONDS
             print_lines(step, err=True)
 
     def note(self, text: str) -> None:
         """Print a line that stays."""
-        self._replace_line("")
+        self._remove_line()
         print_lines(text, err=True)
 
-    def _replace_line(self, text: str) -> None:
-        """Overwrite the terminal's line with spaces first: not every terminal can clear a line."""
-        if not self._in_terminal or not (text or self._shown):
-            return
-        text = visible(text)[: shutil.get_terminal_size().columns - 1]
-        print(f"\r{text:<{self._shown}}\r{text}", end="", file=sys.stderr, flush=True)
-        self._shown = len(text)
+    def _show_line(self, step: str) -> None:
+        # Only a terminal needs rich, which is slow to load.
+        from rich.console import Console
+        from rich.live import Live
+        from rich.text import Text
+
+        if self._line is None:
+            self._line = Live(
+                console=Console(stderr=True),
+                auto_refresh=False,
+                transient=True,
+                redirect_stdout=False,  # rich would fold other output, and read markup in it.
+                redirect_stderr=False,
+            )
+            self._line.start()
+            self._line.console.show_cursor()  # It would stay hidden if the command were killed.
+        self._line.update(Text(visible(step), no_wrap=True, overflow="crop"), refresh=True)
+
+    def _remove_line(self) -> None:
+        if self._line is not None:
+            self._line.stop()
+            self._line = None

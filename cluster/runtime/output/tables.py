@@ -2,21 +2,24 @@
 
 import shutil
 import sys
-from collections.abc import Iterator, Sequence
-from itertools import zip_longest
+from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from rich.cells import cell_len, chop_cells
+import tabulate
+from wcwidth import wcswidth, wrap
 
-_GAP: Final = "  "
+tabulate.MIN_PADDING = 0  # Otherwise each column is two places wider than its name.
+
+_GAP: Final = 2
+"""The spaces that tabulate puts between two columns."""
 _USUAL_WIDTH: Final = 80
 _FOLDED_WIDTH: Final = 24
 """Columns narrower than this are not folded."""
 
 
 class _Column(NamedTuple):
+    name: str
     cells: list[str]
-    """The column's name, followed by one cell for each row."""
     width: int
     is_figure: bool
 
@@ -24,7 +27,7 @@ class _Column(NamedTuple):
     def least_width(self) -> int:
         if self.is_figure:
             return self.width
-        return max(_size(self.cells[0]), min(self.width, _FOLDED_WIDTH))
+        return max(wcswidth(self.name), min(self.width, _FOLDED_WIDTH))
 
 
 class Table(NamedTuple):
@@ -50,18 +53,21 @@ def laid_out(
     """
     columns = [_column(name, [row[at] for row in rows]) for at, name in enumerate(names)]
     shown = columns if complete or width is None else columns[: _fitting(columns, width)]
-    widest = [column.width for column in shown]
     if width is not None:
-        shown = _narrowed(shown, width)
-    is_folded = [column.width for column in shown] != widest
-    lines = _folded_lines(shown) if is_folded else _whole_lines(shown)
-    rule = _GAP.join("-" * column.width for column in shown)
-    return Table([next(lines), rule, *lines], list(names[len(shown) :]))
+        shown = _fitted(shown, width)
+    text = tabulate.tabulate(
+        zip(*(column.cells for column in shown), strict=True),
+        names[: len(shown)],
+        colalign=["right" if column.is_figure else "left" for column in shown],
+        disable_numparse=True,
+        preserve_whitespace=True,
+    )
+    return Table(text.split("\n"), list(names[len(shown) :]))
 
 
 def _column(name: str, cells: list[str]) -> _Column:
-    width = max(map(_size, (name, *cells)))
-    return _Column([name, *cells], width, bool(cells) and all(map(_is_figure, cells)))
+    width = max(map(wcswidth, (name, *cells)))
+    return _Column(name, cells, width, bool(cells) and all(map(_is_figure, cells)))
 
 
 def _is_figure(cell: str) -> bool:
@@ -73,68 +79,31 @@ _FIGURE_MARKS: Final = dict.fromkeys(map(ord, ",.-%/ "))
 
 def _fitting(columns: Sequence[_Column], width: int) -> int:
     """Return how many columns fit; at least one."""
-    used = -len(_GAP)
+    used = -_GAP
     for number, column in enumerate(columns):
-        used += len(_GAP) + column.least_width
+        used += _GAP + column.least_width
         if used > width:
             return max(number, 1)
     return len(columns)
 
 
-def _narrowed(columns: Sequence[_Column], width: int) -> list[_Column]:
-    """Give text columns the remaining width, starting with the first one."""
-    spare = width - sum(one.least_width for one in columns) - len(_GAP) * (len(columns) - 1)
-    narrowed = []
+def _fitted(columns: Sequence[_Column], width: int) -> list[_Column]:
+    """Give text columns the remaining width, starting with the first one, and fold their cells."""
+    spare = width - sum(column.least_width for column in columns) - _GAP * (len(columns) - 1)
+    fitted = []
     for column in columns:
         more = min(max(spare, 0), column.width - column.least_width)
         spare -= more
-        narrowed.append(column._replace(width=column.least_width + more))
-    return narrowed
+        room = column.least_width + more
+        fitted.append(column._replace(cells=[_folded(cell, room) for cell in column.cells]))
+    return fitted
 
 
-def _whole_lines(columns: Sequence[_Column]) -> Iterator[str]:
-    """Yield a line for each row.
+def _folded(text: str, width: int) -> str:
+    """Return `text` in lines of at most `width`.
 
-    A table may have 100,000 rows, so whole columns are padded at once.
+    tabulate's own `maxcolwidths` converts cells: it prints "False" as "True", and fails on "1,000".
     """
-    padded = []
-    for column in columns:
-        if "".join(column.cells).isascii():
-            align = str.rjust if column.is_figure else str.ljust
-            padded.append([align(cell, column.width) for cell in column.cells])
-        else:
-            padded.append([_padded(cell, column) for cell in column.cells])
-    for row in zip(*padded, strict=True):
-        yield _GAP.join(row).rstrip()
-
-
-def _folded_lines(columns: Sequence[_Column]) -> Iterator[str]:
-    """Yield one line for each row, or more if a cell is folded."""
-    for row in zip(*(column.cells for column in columns), strict=True):
-        folded = [_folded(cell, column.width) for cell, column in zip(row, columns, strict=True)]
-        for pieces in zip_longest(*folded, fillvalue=""):
-            yield _GAP.join(map(_padded, pieces, columns)).rstrip()
-
-
-def _padded(text: str, column: _Column) -> str:
-    space = " " * (column.width - _size(text))
-    return space + text if column.is_figure else text + space
-
-
-def _size(text: str) -> int:
-    """Return how many places `text` takes in a terminal, where some characters take two."""
-    return len(text) if text.isascii() else cell_len(text)
-
-
-def _folded(text: str, width: int) -> list[str]:
-    """Return `text` in pieces of at most `width`, cut between words where that is possible."""
-    if _size(text) <= width:
-        return [text]
-    pieces = [""]
-    for word in text.split(" "):
-        longer = f"{pieces[-1]} {word}" if pieces[-1] else word
-        if _size(longer) <= width:
-            pieces[-1] = longer
-        else:
-            pieces[-1:] = [*filter(None, pieces[-1:]), *(chop_cells(word, width) or [""])]
-    return pieces
+    if wcswidth(text) <= width:
+        return text
+    return "\n".join(wrap(text, width, break_on_hyphens=False))

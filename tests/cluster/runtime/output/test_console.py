@@ -135,4 +135,15 @@ def test_columns_align_with_wide_characters_and_numbers() -> None:
 def test_long_text_wraps_between_words() -> None:
     table = laid_out(("n", "name"), [("1", "one two " + "x" * 30)], 20, complete=True)
 
-    assert table.lines[2:] == ["1  one two", "   " + "x" * 24, "   " + "x" * 6]
+    assert table.lines[2:] == ["1  one two " + "x" * 16, "   " + "x" * 14]
+
+
+@pytest.mark.parametrize("text", ["False", "1,000", "007", "1e3", " indented", "nan"])
+def test_cell_stays_as_it_is_beside_folded_text(text: str) -> None:
+    table = laid_out(("n", "name"), [("1", text), ("2", "word " * 7)], 20, complete=True)
+
+    assert table.lines[2:] == [f"1  {text}", "2  word word word word word", "   word word"]
+
+
+def test_table_without_rows_has_its_heading() -> None:
+    assert laid_out(("n", "name"), [], 80, complete=True).lines == ["n  name", "-  ----"]

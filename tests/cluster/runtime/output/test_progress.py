@@ -16,7 +16,7 @@ pytestmark = pytest.mark.integration
 PROGRAM = """
 from quorumbook.cluster.runtime.output.progress import Progress
 with Progress() as progress:
-    progress("reading \\x1b[2J")
+    progress("[/] reading \\x1b[2J")
 print("result")
 """
 
@@ -36,14 +36,17 @@ def test_audit_reports_progress_for_each_node(tmp_path: Path) -> None:
 def test_progress_line_is_erased_in_a_terminal_and_absent_in_a_pipe() -> None:
     main, terminal = pty.openpty()
     words = [sys.executable, "-c", PROGRAM]
-    done = subprocess.run(words, stdout=subprocess.PIPE, stderr=terminal, text=True, check=True)
+    environment = {**os.environ, "TERM": "xterm"}
+    done = subprocess.run(
+        words, stdout=subprocess.PIPE, stderr=terminal, env=environment, text=True, check=True
+    )
     os.close(terminal)
     shown = os.read(main, 4_096).decode()
     os.close(main)
     piped = subprocess.run(words, capture_output=True, text=True, check=True)
 
     assert done.stdout == "result\n"
-    assert r"reading \x1b[2J" in shown
-    assert "\x1b" not in shown
-    assert shown.rpartition("\r")[2].strip() == ""
+    assert r"[/] reading \x1b[2J" in shown
+    assert "\x1b[2J" not in shown
+    assert shown.endswith("\x1b[2K")  # It erases the line.
     assert (piped.stdout, piped.stderr) == ("result\n", "")
