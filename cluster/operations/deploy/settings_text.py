@@ -1,43 +1,10 @@
 """The text of the settings that `up` and `create` write for web processes and settlers."""
 
-import re
 from collections.abc import Mapping
 
-import orjson
+import tomlkit
 
 from quorumbook.config.settler import BACKUP_WAIT_MINUTES
-
-
-def toml_lines(table: Mapping[str, object]) -> list[str]:
-    """Return a line for each setting. JSON writes texts, numbers and lists as TOML does."""
-    return [f"{name} = {orjson.dumps(value).decode()}" for name, value in table.items()]
-
-
-def toml_document(document: Mapping[str, object]) -> str:
-    """Return a whole file. Tables within tables are written inline."""
-    tables = {name: one for name, one in document.items() if isinstance(one, dict)}
-    lines = _pairs({name: one for name, one in document.items() if name not in tables})
-    for name, table in tables.items():
-        lines += ["", f"[{_key(name)}]", *_pairs(table)]
-    return "\n".join([*lines, ""])
-
-
-def _pairs(table: Mapping[str, object]) -> list[str]:
-    return [f"{_key(name)} = {_value(value)}" for name, value in table.items()]
-
-
-def _key(name: str) -> str:
-    return name if re.fullmatch(r"[A-Za-z0-9_-]+", name) else _value(name)
-
-
-def _value(value: object) -> str:
-    if isinstance(value, dict):
-        return "{" + ", ".join(_pairs(value)) + "}"
-    if isinstance(value, list | tuple):
-        return "[" + ", ".join(map(_value, value)) + "]"
-    if isinstance(value, float):
-        return repr(value)  # JSON has no infinity.
-    return orjson.dumps(value).decode().replace("\x7f", "\\u007f")
 
 
 def dotted(table: Mapping[str, object], prefix: str = "") -> dict[str, object]:
@@ -55,8 +22,8 @@ def settings_text(
 ) -> str:
     """Return TOML with `values`, and with the table [chain] unless that is empty."""
     head = f"# Written by `quorumbook {command}`; docs/exchange/{page} says what can be here."
-    table = ["[chain]", *toml_lines(chain)] if chain else []
-    return "\n".join([head, *toml_lines(values), *table, ""])
+    document = {**values, "chain": chain} if chain else values
+    return f"{head}\n{tomlkit.dumps(document)}"
 
 
 def settler_values(number: int, signer: str, metrics_port: int) -> dict[str, object]:

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
+import tomlkit
 
-from quorumbook.cluster.operations.deploy.settings_text import toml_lines
 from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.web.site.appearance import Appearance
@@ -32,9 +32,7 @@ def read_site_files(file: Path) -> dict[str, bytes]:
         files[values[setting]] = named.read_bytes()
     if not site.translations:  # Earlier versions refuse this key.
         del values["translations"]
-    links = {msgspec.json.encode(label).decode(): to for label, to in values.pop("links").items()}
-    lines = [_HEAD, *toml_lines(values), "[links]", *toml_lines(links), ""]
-    return {**files, _FILE: "\n".join(lines).encode()}
+    return {**files, _FILE: f"{_HEAD}\n{tomlkit.dumps(values)}".encode()}
 
 
 def keep_site(settings: Path, files: dict[str, bytes]) -> bool:

@@ -10,10 +10,12 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Final
 
+import tomlkit
+
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.operations.deploy.claimer import claimed_from
 from quorumbook.cluster.operations.deploy.programs import CLAIMER, WEB
-from quorumbook.cluster.operations.deploy.settings_text import settings_text, toml_lines
+from quorumbook.cluster.operations.deploy.settings_text import settings_text
 from quorumbook.cluster.operations.deploy.site import keep_site
 from quorumbook.cluster.operations.deploy.starter import await_programs, side_process
 from quorumbook.cluster.operations.deploy.wanted import read_wanted, want, want_web_processes
@@ -132,7 +134,7 @@ def choose_url(deployment: Deployment, url: str) -> None:
         values = {"urls": [url], **({} if settings.proxies else {"proxies": _OWN_MACHINE})}
         old = rf"^[ \t]*({'|'.join(values)})\s*=\s*\[.*?\][ \t]*(#[^\n]*)?$\n?"
         rest = re.sub(old, "", file.read_text(), flags=re.MULTILINE | re.DOTALL)
-        replace(file, "\n".join([*toml_lines(values), rest]).encode())
+        replace(file, (tomlkit.dumps(values) + rest).encode())
         stop_side_processes(deployment.root, _names(deployment.root))
 
 

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated, Final, Literal
 
-from msgspec import Meta, Struct
+import tomlkit
+from msgspec import Meta, Struct, to_builtins
 
-from quorumbook.cluster.operations.deploy.settings_text import toml_lines
 from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.loading import convert, read
@@ -49,19 +49,11 @@ class Roles(Struct, forbid_unknown_fields=True):
 
 def write_roles(root: Path, roles: Roles) -> None:
     """Write or replace the file."""
-    lines = ["# The keys of other machines. `quorumbook keys grant-all` gives them these roles."]
-    lines += ["own_keys = true"] * roles.own_keys
-    lines += ["signed_commands = true"] * roles.signed_commands
-    lines += toml_lines({"play": roles.play}) if roles.play else []
-    tables: dict[str, Mapping[str, object]] = {
-        f"keys.{name}": {"role": grant.role, "public_key": grant.public_key}
-        for name, grant in roles.keys.items()
-    }
-    tables["others"] = roles.others
-    tables |= {f'awaited."{host}"': names for host, names in roles.awaited.items()}
-    for name, table in tables.items():
-        lines += ["", f"[{name}]", *toml_lines(table)] if table else []
-    replace(root / FILE, "\n".join([*lines, ""]).encode())
+    head = "# The keys of other machines. `quorumbook keys grant-all` gives them these roles."
+    document = {name: value for name, value in to_builtins(roles).items() if value}
+    if awaited := {host: names for host, names in document.pop("awaited", {}).items() if names}:
+        document["awaited"] = awaited
+    replace(root / FILE, f"{head}\n{tomlkit.dumps(document)}".encode())
 
 
 def write_grants(root: Path, grants: Mapping[str, Grant]) -> None:

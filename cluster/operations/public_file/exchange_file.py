@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Any, Final
 
 import msgspec
+import tomlkit
 
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.kinds import Kind
-from quorumbook.cluster.operations.deploy.settings_text import toml_document
 from quorumbook.cluster.operations.deploy.settlement import SettlementOptions
 from quorumbook.cluster.operations.machines.placement import is_address
 from quorumbook.cluster.operations.public_file import alert_settings, database_field, web_tables
@@ -294,7 +294,7 @@ def exchange_text(exchange: ExchangeFile) -> str:
             if is_unused and name not in _REQUIRED[table]:
                 del values[name]
     head = "# The public description of an exchange. It must never contain a secret."
-    return f"{head}\n{toml_document(document)}"
+    return f"{head}\n{tomlkit.dumps(document)}"
 
 
 def with_settings(own: ExchangeFile, other: ExchangeFile) -> ExchangeFile:

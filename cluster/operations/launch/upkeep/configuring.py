@@ -10,10 +10,10 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Final
 
+import tomlkit
 from msgspec import structs, to_builtins
 
 from quorumbook.cluster.operations.deploy.programs import MAKER, WEB
-from quorumbook.cluster.operations.deploy.settings_text import toml_document
 from quorumbook.cluster.operations.launch.kept_secrets import read_kept, write_kept
 from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.operations.launch.signed_settings import SignedSettings, parse_signed
@@ -152,7 +152,7 @@ def update_web_file(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) 
         document[name] = {key: local[key] for key in local if key not in old.get(name, {})} | table
     if document == read(path):
         return
-    content, draft = (_WEB_HEAD + toml_document(document)).encode(), path.with_suffix(".draft")
+    content, draft = (_WEB_HEAD + tomlkit.dumps(document)).encode(), path.with_suffix(".draft")
     try:
         write_whole(draft, content)
         load_settings(draft)  # Local settings may contradict the new ones.
@@ -166,7 +166,7 @@ def write_house_settings(machine: Machine, file: ExchangeFile) -> None:
     if unit_name(MAKER) not in machine.units:
         return
     path, unfinished = machine.settings / SIGNED_FILE, machine.progress / "parlays-unfinished"
-    content = toml_document(file.parlays).encode()
+    content = tomlkit.dumps(file.parlays).encode()
     if content == (path.read_bytes() if path.exists() else b"") and not unfinished.exists():
         return
     unfinished.touch()
