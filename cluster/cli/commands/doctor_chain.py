@@ -79,7 +79,7 @@ def _feed_providers(root: Path) -> list[str]:
 
 
 def _variables(file: Path) -> dict[str, str]:
-    return dict(re.findall(r"(?m)^(\w+)=(.*)$", file.read_text()))
+    return dict(re.findall(r"(?m)^(\w+)=(.*)$", read_text(file)))
 
 
 def _users(root: Path) -> Iterator[_User]:

@@ -9,6 +9,7 @@ import msgspec
 import structlog
 
 from quorumbook.config import ConfigError
+from quorumbook.config.text_files import TextFileError, read_text
 
 _TEXTS: Final = Path(__file__).parents[3] / "web/page/dist/texts.json"
 _TAG: Final = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-[0-9]{3})?")
@@ -28,10 +29,12 @@ class Language(NamedTuple):
 def read_languages(file: Path) -> list[Language]:
     """Return the languages in the file of the setting `translations`. Raises ConfigError."""
     try:
-        given = msgspec.json.decode(file.read_text("utf-8-sig"), type=dict[str, dict[str, str]])
+        given = msgspec.json.decode(read_text(file), type=dict[str, dict[str, str]])
     except OSError as error:
         raise ConfigError(str(file), f"it cannot be read: {error.strerror}") from error
-    except (msgspec.DecodeError, UnicodeError) as error:
+    except TextFileError as error:
+        raise ConfigError(str(file), error.reason) from error
+    except msgspec.DecodeError as error:
         raise ConfigError(str(file), f"{error}; {_FORM}, in UTF-8") from error
     try:
         return [_language(tag, texts) for tag, texts in given.items()]
