@@ -18,10 +18,12 @@ from starlette.routing import Route
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.services.web.adapters.forkast.routes import OPERATIONS as FORKAST_OPERATIONS
 from quorumbook.cluster.services.web.adapters.forkast.routes import forkast_routes
+from quorumbook.cluster.services.web.adapters.polymarket.routes import OPERATIONS as CLOB_OPERATIONS
 from quorumbook.cluster.services.web.adapters.polymarket.routes import clob_routes
 from quorumbook.cluster.services.web.health import health_routes
-from quorumbook.cluster.services.web.http.callers import Caller
+from quorumbook.cluster.services.web.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.http.headers import combine
 from quorumbook.cluster.services.web.http.problems import Problem, ProblemAnswer
 from quorumbook.cluster.services.web.http.shared_answers import Content
@@ -75,7 +77,7 @@ from quorumbook.cluster.services.web.routes import (
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.endpoint import Endpoint
 from quorumbook.cluster.services.web.serving.operations import Operation
-from quorumbook.cluster.services.web.serving.routing import fixed_first, routes_of
+from quorumbook.cluster.services.web.serving.routing import Requests, fixed_first, routes_of
 from quorumbook.cluster.services.web.serving.shared_endpoint import SharedEndpoint, is_shared
 from quorumbook.cluster.services.web.settings import origin_of
 
@@ -135,6 +137,12 @@ def fast_endpoints(services: Services) -> list[Endpoint]:
     writes = [one for one in orders.operations.all if one.method != "GET"]
     reads = [one for one in OPERATIONS if is_shared(one) or (one.method, one.path) in _OF_VISITOR]
     return [_endpoint(one, services) for one in (*writes, *reads)]
+
+
+def cancel_requests() -> Requests:
+    """Return the requests of all three APIs that count as cancels, which no limit refuses."""
+    operations = (*OPERATIONS, *FORKAST_OPERATIONS, *CLOB_OPERATIONS)
+    return Requests(operation for operation in operations if operation.weight is Weight.CANCEL)
 
 
 def _endpoint(operation: Operation, services: Services) -> Endpoint:

@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.service.memory import keep_freeing_memory
 from quorumbook.cluster.runtime.service.running import patiently
 from quorumbook.cluster.runtime.service.traces import exporting_traces
 from quorumbook.cluster.services.web.adapters.polymarket.sockets import ClobStreams
-from quorumbook.cluster.services.web.app import fast_endpoints, make_app
+from quorumbook.cluster.services.web.app import cancel_requests, fast_endpoints, make_app
 from quorumbook.cluster.services.web.fairness.metering import metered_task
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.fast_path import FastPath
@@ -102,6 +102,7 @@ async def serve(services: Services, ready: Callable[[str], None]) -> bool:
         services.connections,
         services.share_of,
         services.proxies.includes,
+        cancel_requests().includes,
         FastPath(fast_endpoints(services), lambda: server.server_state.default_headers),
     )
     config = uvicorn.Config(

@@ -32,7 +32,13 @@ from quorumbook.cluster.services.web.parlays.sending import (
 )
 from quorumbook.cluster.services.web.retries import PastOrder
 from quorumbook.cluster.services.web.routes.order_checks import PlacedQuery
-from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Kind,
+    Operations,
+    Weight,
+)
 from quorumbook.cluster.services.web.trading.acting import require_admission
 from quorumbook.cluster.services.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, money_text, price_text
@@ -82,7 +88,7 @@ async def preview_parlay(call: Call, body: views.ParlayChoice) -> views.ParlayPr
         return views.preview_of(await _quote(call, legs, stake, to_send=False), body.legs)
 
 
-@operations.post("/v1/parlays")
+@operations.post("/v1/parlays", kind=Kind.ORDER)
 async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTrade:
     """Place a parlay.
 
@@ -112,7 +118,7 @@ async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTra
     return await send_once(call, HouseOrder(action, prepare, markets, is_like))
 
 
-@operations.post("/v1/parlays/{parlay:int}/cash-out")
+@operations.post("/v1/parlays/{parlay:int}/cash-out", kind=Kind.ORDER)
 async def cash_out_parlay(call: Call, body: views.CashOutRequest) -> views.ParlayTrade:
     """Sell an open parlay back to the house, for its present offer.
 

@@ -12,7 +12,7 @@ from quorumbook.client.record_types.records import OrderGroupRecord
 from quorumbook.cluster.services.web.http.callers import Weight
 from quorumbook.cluster.services.web.http.lists import Page
 from quorumbook.cluster.services.web.http.problems import invalid
-from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Kind, Operations
 from quorumbook.cluster.services.web.trading.acting import act
 from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, Amount, shares_text
 from quorumbook.cluster.services.web.views.order_views import Done, read_units
@@ -74,22 +74,30 @@ async def reset_order_group(call: Call) -> Done:
     )
 
 
-@operations.post("/v1/order-groups/{group:int}/trigger", weight=Weight.CANCEL)
+@operations.post("/v1/order-groups/{group:int}/trigger", weight=Weight.CANCEL, kind=Kind.CANCEL)
 async def trigger_order_group(call: Call) -> Done:
     """Cancel the orders of a group. It takes no new ones until it is reset."""
     return await _send(
-        call, "trigger", lambda groups, number: groups.trigger(number, account=call.account)
+        call,
+        "trigger",
+        lambda groups, number: groups.trigger(number, account=call.account),
+        is_cancel=True,
     )
 
 
 async def _send(
-    call: Call, verb: str, command: Callable[[OrderGroups, int], Awaitable[Reply]]
+    call: Call,
+    verb: str,
+    command: Callable[[OrderGroups, int], Awaitable[Reply]],
+    *,
+    is_cancel: bool = False,
 ) -> Done:
     number = call.path["group"]
     reply = await act(
         call,
         lambda orders: command(OrderGroups(orders.sender), number),
         f"{verb} order group {number}",
+        is_cancel=is_cancel,
     )
     return Done(reply.log_index)
 

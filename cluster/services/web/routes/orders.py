@@ -18,6 +18,7 @@ from quorumbook.cluster.services.web.retries import order_id_for_key
 from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
+    Kind,
     Operations,
     Quota,
     Weight,
@@ -108,7 +109,7 @@ class BatchCancelled(msgspec.Struct, frozen=True):
     results: list[Annotated[Any, _either("Done", "ProblemAnswer")]]
 
 
-@operations.post("/v1/orders")
+@operations.post("/v1/orders", kind=Kind.ORDER)
 async def create_order(call: Call, body: OrderRequest) -> Placed:
     """Place an order.
 
@@ -184,7 +185,7 @@ async def get_order(call: Call) -> OpenOrder:
     return _shown(*await live_order(_queries(call), call.account, call.path["order_id"]))
 
 
-@operations.patch("/v1/orders/{order_id:int}", shares_answer=True)
+@operations.patch("/v1/orders/{order_id:int}", shares_answer=True, kind=Kind.ORDER)
 async def change_order(call: Call, body: OrderChange) -> Placed:
     """Change the price or the total size of an open order.
 
@@ -203,32 +204,41 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
     return await placed(feed, reply._replace(result=order_id), None)
 
 
-@operations.delete("/v1/orders/{order_id:int}")
+@operations.delete("/v1/orders/{order_id:int}", kind=Kind.CANCEL)
 async def cancel_order(call: Call) -> Done:
     """Cancel an order."""
     order_id = call.path["order_id"]
     reply = await act(
-        call, lambda orders: orders.cancel(0, order_id=order_id, account=call.account), "cancel"
+        call,
+        lambda orders: orders.cancel(0, order_id=order_id, account=call.account),
+        "cancel",
+        is_cancel=True,
     )
     return Done(reply.log_index)
 
 
-@operations.delete("/v1/orders/by-client-id/{client_order_id}")
+@operations.delete("/v1/orders/by-client-id/{client_order_id}", kind=Kind.CANCEL)
 async def cancel_order_by_client_id(call: Call) -> Done:
     """Cancel an order by the id that you gave it."""
     name = client_id_in_path(call.path["client_order_id"])
     reply = await act(
-        call, lambda orders: orders.cancel(0, client_order_id=name, account=call.account), "cancel"
+        call,
+        lambda orders: orders.cancel(0, client_order_id=name, account=call.account),
+        "cancel",
+        is_cancel=True,
     )
     return Done(reply.log_index)
 
 
-@operations.delete("/v1/orders", shares_answer=True)
+@operations.delete("/v1/orders", shares_answer=True, kind=Kind.CANCEL)
 async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     """Cancel all orders, or all of a market or an event."""
     market, event = query.market or 0, query.event or 0
     reply = await act(
-        call, lambda orders: orders.cancel_all(market, event=event, account=call.account), "cancel"
+        call,
+        lambda orders: orders.cancel_all(market, event=event, account=call.account),
+        "cancel",
+        is_cancel=True,
     )
     if not reply.filled:
         note_missed_cancels(call)
@@ -236,7 +246,7 @@ async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     return CancelledAll(reply.log_index, reply.filled, waiting=waiting or msgspec.UNSET)
 
 
-@operations.post("/v1/orders/batch")
+@operations.post("/v1/orders/batch", kind=Kind.ORDER)
 async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     """Place up to 100 orders.
 
@@ -268,7 +278,7 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     )
 
 
-@operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL)
+@operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL, kind=Kind.CANCEL)
 async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
     """Cancel up to 100 orders."""
     numbers = [read_id(one, "order_ids") for one in body.order_ids]

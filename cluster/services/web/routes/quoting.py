@@ -10,6 +10,7 @@ from quorumbook.cluster.services.web.routes.orders import default_client_order_i
 from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
+    Kind,
     Operations,
     Quota,
     Weight,
@@ -108,7 +109,7 @@ async def get_rate_limits(call: Call) -> RateLimits:
     return RateLimits(share.factor, *call.services.rates.orders_of(share), reads, writes)
 
 
-@operations.post("/v1/quotes")
+@operations.post("/v1/quotes", kind=Kind.ORDER)
 async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
     """Place or replace up to 8 post-only orders in one step: all of them, or none.
 

@@ -37,6 +37,7 @@ from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
     Caller,
+    Kind,
     Operation,
     Weight,
 )
@@ -51,8 +52,6 @@ _BEFORE_ORDERS: Final = re.compile(
     r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
 )
 """Reads that clients need to sign a command or to learn its result. They never queue."""
-_OF_ORDERS: Final = re.compile(r"/(orders?|quotes?|parlays|cancel-[a-z-]+|trigger)(/|$)")
-"""In the paths of all three APIs that place, change or cancel orders."""
 _IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
 """Not with play money. The formats of other exchanges would call it USDC."""
 _ID_LENGTH_MAX: Final = 66
@@ -87,9 +86,8 @@ class Endpoint:
         # Operators must be able to look at an overload.
         is_urgent = operation.access is Access.OPERATOR or _BEFORE_ORDERS.fullmatch(operation.path)
         self._may_queue = not (self._is_write or is_urgent)
-        is_of_orders = bool(_OF_ORDERS.search(operation.path))
-        self._is_order = is_of_orders and operation.weight is Weight.WRITE
-        self._is_cancel = is_of_orders and operation.weight is Weight.CANCEL
+        self._is_order = operation.kind is Kind.ORDER
+        self._is_cancel = operation.kind is Kind.CANCEL
         self._weight = operation.weight if self._is_cancel or self._may_queue else Weight.WRITE
         """The priority of its queries. All other requests, such as heartbeats, count as orders."""
         self._is_session = operation.path == "/v1/session"

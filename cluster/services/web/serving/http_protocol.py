@@ -60,6 +60,8 @@ class Sockets(NamedTuple):
     share_of: Callable[[Mapping[bytes, bytes], str], Share]
     """Returns the share of the address that a request is from, by its headers and its last hop."""
     is_proxy: Callable[[str], bool]
+    is_cancel: Callable[[bytes, bytes], bool]
+    """Returns whether a request counts as a cancel, by its method and its target."""
     fast_path: FastPath | None = None
 
 
@@ -247,8 +249,7 @@ class WebProtocol(HttpToolsProtocol):
         """Count the connection for this request's client. Only a cancel may use the reserve."""
         if self._slot.is_in_reserve and not self._is_answering:
             self.sockets.clients.release(self._slot)
-        # In all three APIs, a cancel is a DELETE or has this word in its path.
-        is_cancel = self.parser.get_method() == b"DELETE" or b"cancel" in self.url
+        is_cancel = self.sockets.is_cancel(self.parser.get_method(), self.url)
         self._count_towards(self.sockets.share_of(headers, self.hop), may_cancel=is_cancel)
 
     def _count_towards(self, share: Share, *, may_cancel: bool) -> None:

@@ -1,6 +1,6 @@
 """Operations of the API: functions whose annotations say what they take and answer.
 
-    @operations.post("/v1/orders", access=Access.TRADE)
+    @operations.post("/v1/orders", Access.TRADE, kind=Kind.ORDER)
     async def place(call: Call, body: NewOrder) -> Placed: ...
 
 A parameter `body` is read from JSON, `query` from the address. The server and the OpenAPI document
@@ -10,6 +10,7 @@ are both made from this.
 import inspect
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
+from enum import Enum, auto
 from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
 
 from quorumbook.cluster.services.web.fairness.shares import Quota
@@ -27,6 +28,7 @@ __all__ = [
     "Access",
     "Call",
     "Caller",
+    "Kind",
     "Operation",
     "Operations",
     "Quota",
@@ -90,6 +92,16 @@ def require_wallet(caller: Caller) -> None:
         raise Problem(403, "wallet_login_required", "only a wallet's login may do this")
 
 
+class Kind(Enum):
+    """What an operation does to orders, which decides its place in the queues."""
+
+    ORDER = auto()
+    """It places or changes orders or parlays. Under overload it waits, or is refused."""
+    CANCEL = auto()
+    """It cancels orders. It waits only for earlier orders of the same account."""
+    OTHER = auto()
+
+
 @dataclass(frozen=True, slots=True)
 class Operation:
     """One function of the API."""
@@ -109,6 +121,7 @@ class Operation:
     """Whether other processes learn its answers, because a second run could change more."""
     takes_budget_keys: bool = False
     """Whether an API key with a budget of its own may write with it. All may read."""
+    kind: Kind = Kind.OTHER
 
     @property
     def summary(self) -> str:
@@ -142,25 +155,26 @@ class Operations:
         access: Access = Access.TRADE,
         weight: Weight = Weight.WRITE,
         *,
+        kind: Kind = Kind.OTHER,
         knows_caller: bool = False,
         shares_answer: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that creates something, or whose request has a body."""
-        return self._added(
-            "POST", path, access, weight, knows_caller=knows_caller, shares_answer=shares_answer
-        )
+        options = {"knows_caller": knows_caller, "shares_answer": shares_answer}
+        return self._added("POST", path, access, weight, kind, **options)
 
     def patch(
         self,
         path: str,
         access: Access = Access.TRADE,
         *,
+        kind: Kind = Kind.OTHER,
         shares_answer: bool = False,
         takes_budget_keys: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that changes something."""
         options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
-        return self._added("PATCH", path, access, Weight.WRITE, **options)
+        return self._added("PATCH", path, access, Weight.WRITE, kind, **options)
 
     def put(self, path: str, access: Access = Access.TRADE) -> Callable[[_Handler], _Handler]:
         """Add one that writes something whole."""
@@ -172,12 +186,13 @@ class Operations:
         access: Access = Access.TRADE,
         weight: Weight = Weight.CANCEL,
         *,
+        kind: Kind = Kind.OTHER,
         shares_answer: bool = False,
         takes_budget_keys: bool = False,
     ) -> Callable[[_Handler], _Handler]:
         """Add one that ends something."""
         options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
-        return self._added("DELETE", path, access, weight, **options)
+        return self._added("DELETE", path, access, weight, kind, **options)
 
     def _added(
         self,
@@ -185,6 +200,7 @@ class Operations:
         path: str,
         access: Access,
         weight: Weight,
+        kind: Kind = Kind.OTHER,
         *,
         knows_caller: bool = False,
         shares_answer: bool = False,
@@ -196,7 +212,7 @@ class Operations:
             knows = knows_caller or access is not Access.PUBLIC
             terms = (method, path, handler, access, weight, self.tag, body, query, answer)
             takes = takes_budget_keys or self._takes_budget_keys or method == "GET"
-            self.all.append(Operation(*terms, knows, shares_answer, takes))
+            self.all.append(Operation(*terms, knows, shares_answer, takes, kind))
             return handler
 
         return add

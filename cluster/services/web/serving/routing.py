@@ -1,15 +1,17 @@
 """Routes to operations: one for each path, with all its methods."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from http import HTTPStatus
 
 from starlette.convertors import IntegerConvertor, register_url_convertor
 from starlette.exceptions import HTTPException
-from starlette.routing import BaseRoute, Match, Route
+from starlette.routing import BaseRoute, Match, Route, compile_path
 from starlette.types import Receive, Scope, Send
 
 from quorumbook.cluster.services.web.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.serving.operations import Operation
 
 
 class _Number(IntegerConvertor):
@@ -32,6 +34,22 @@ def routes_of(endpoints: Iterable[Endpoint]) -> list[Route]:
 def route_path(path: str) -> str:
     """Return an operation's path as Starlette takes it."""
     return path.replace(":int}", ":number}")
+
+
+class Requests:
+    """Recognises the requests for some operations by their first line, before they are routed."""
+
+    def __init__(self, operations: Iterable[Operation]) -> None:
+        """Prepare the patterns of their paths."""
+        self._patterns: dict[bytes, list[re.Pattern[str]]] = {}
+        for operation in operations:
+            pattern, _, _ = compile_path(route_path(operation.path))
+            self._patterns.setdefault(operation.method.encode(), []).append(pattern)
+
+    def includes(self, method: bytes, target: bytes) -> bool:
+        """Return whether a request is for one of the operations."""
+        path = target.partition(b"?")[0].decode("latin-1")
+        return any(pattern.match(path) for pattern in self._patterns.get(method, ()))
 
 
 class ByMethod:

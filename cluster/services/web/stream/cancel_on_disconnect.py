@@ -135,6 +135,7 @@ class CancelOnDisconnect:
                 ),
                 "cancel",
                 len(names),
+                is_cancel=True,
             )
             self._unknown = _unanswered(names, replies)
 

@@ -57,11 +57,13 @@ async def act(
     action: Order | str,
     count: int = 1,
     *,
+    is_cancel: bool = False,
     may_be_delayed: bool = False,
 ) -> _Result:
     """Send a command for the caller, or `count` of them, when it is the owner's turn.
 
-    `action` is what a refusal names. Raises ClientError.
+    `action` is what a refusal names. A cancel has reserved room in the queue, and is also sent
+    while the vault is frozen. Raises ClientError.
     """
     services, turn = call.services, call.turn
     exchange, queue = services.exchange, services.commands
@@ -70,7 +72,6 @@ async def act(
     if turn is not None and not turn.is_first:
         with WaitingFor(Stage.WAITING):
             await turn.wait()
-    is_cancel = isinstance(action, str) and action.startswith(("cancel", "trigger"))
     if not queue.try_enter(owner, count, is_cancel=is_cancel):
         with WaitingFor(Stage.WAITING):
             await queue.enter(owner, count, is_cancel=is_cancel)
@@ -137,7 +138,8 @@ async def cancel_many(call: Call, order_ids: Sequence[int]) -> list[Reply | Clie
     replies: list[Reply | ClientError] = []
     for begin in range(0, len(order_ids), PART_SIZE):
         some = order_ids[begin : begin + PART_SIZE]
-        replies += await act(call, partial(_cancel, call.account, some), "cancel", len(some))
+        command = partial(_cancel, call.account, some)
+        replies += await act(call, command, "cancel", len(some), is_cancel=True)
     for one in replies:
         if not isinstance(one, Reply | RejectedError):
             note_failure(call, problem_of(one))

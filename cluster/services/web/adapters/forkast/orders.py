@@ -22,7 +22,13 @@ from quorumbook.cluster.services.web.http.problems import Problem, invalid, prob
 from quorumbook.cluster.services.web.login.exchange_orders import OrderDomain
 from quorumbook.cluster.services.web.login.wallet_login import read_address
 from quorumbook.cluster.services.web.services import Services
-from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Weight
+from quorumbook.cluster.services.web.serving.operations import (
+    Access,
+    Call,
+    Kind,
+    Operations,
+    Weight,
+)
 from quorumbook.cluster.services.web.trading.acting import (
     act,
     cancel_many,
@@ -125,7 +131,7 @@ class MarketQuery(msgspec.Struct, frozen=True, rename="camel"):
     market_id: Number
 
 
-@operations.post("/forkast/v1/order/place/v2")
+@operations.post("/forkast/v1/order/place/v2", kind=Kind.ORDER)
 async def place(call: Call, body: OrderBody) -> bytes:
     """Place an order. The same signed order runs once, however often it comes."""
     services, account = call.services, call.account
@@ -176,26 +182,38 @@ async def list_orders(call: Call, query: OrdersQuery) -> OrdersAnswer:
     return OrdersAnswer(OrderRows(rows))
 
 
-@operations.post("/forkast/v1/order/cancel-order/{order_id:int}", weight=Weight.CANCEL)
+@operations.post(
+    "/forkast/v1/order/cancel-order/{order_id:int}", weight=Weight.CANCEL, kind=Kind.CANCEL
+)
 async def cancel(call: Call) -> Cancelled:
     """Cancel an order."""
     order_id = call.path["order_id"]
     await act(
-        call, lambda orders: orders.cancel(0, order_id=order_id, account=call.account), "cancel"
+        call,
+        lambda orders: orders.cancel(0, order_id=order_id, account=call.account),
+        "cancel",
+        is_cancel=True,
     )
     return Cancelled(1)
 
 
-@operations.post("/forkast/v1/order/cancel-order/market/all", weight=Weight.CANCEL)
+@operations.post(
+    "/forkast/v1/order/cancel-order/market/all", weight=Weight.CANCEL, kind=Kind.CANCEL
+)
 async def cancel_market(call: Call, query: MarketQuery) -> Cancelled:
     """Cancel all orders in a market."""
     reply = await act(
-        call, lambda orders: orders.cancel_all(query.market_id, account=call.account), "cancel"
+        call,
+        lambda orders: orders.cancel_all(query.market_id, account=call.account),
+        "cancel",
+        is_cancel=True,
     )
     return Cancelled(reply.filled, len(await still_waiting(call, query.market_id)) or msgspec.UNSET)
 
 
-@operations.post("/forkast/v1/order/cancel-order/{outcome_id:int}/all", weight=Weight.CANCEL)
+@operations.post(
+    "/forkast/v1/order/cancel-order/{outcome_id:int}/all", weight=Weight.CANCEL, kind=Kind.CANCEL
+)
 async def cancel_outcome(call: Call) -> Cancelled:
     """Cancel all orders for one outcome."""
     outcome_id = call.path["outcome_id"]

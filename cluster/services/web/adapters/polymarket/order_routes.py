@@ -30,7 +30,7 @@ from quorumbook.cluster.services.web.adapters.polymarket.order_terms import (
 from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder, check_order
 from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
 from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, explain, problem_of
-from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations, Quota
+from quorumbook.cluster.services.web.serving.operations import Access, Call, Kind, Operations, Quota
 from quorumbook.cluster.services.web.trading.acting import act, orders_to_cancel, still_waiting
 from quorumbook.cluster.services.web.trading.placing import place_order
 from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError
@@ -131,7 +131,7 @@ class OrdersOf(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     asset_id: str | None = None
 
 
-@operations.post("/polymarket/order", Access.READ)
+@operations.post("/polymarket/order", Access.READ, kind=Kind.ORDER)
 async def post_order(call: Call, body: PostedOrder) -> PlacedOrder:
     """Place an order. The same signed order runs once, however often it is sent."""
     _add_rate_headers(call, 1)
@@ -139,7 +139,7 @@ async def post_order(call: Call, body: PostedOrder) -> PlacedOrder:
     return await _run(call, await _read(call, body, answer_by), answer_by)
 
 
-@operations.post("/polymarket/orders", Access.READ)
+@operations.post("/polymarket/orders", Access.READ, kind=Kind.ORDER)
 async def post_orders(
     call: Call, body: Annotated[list[PostedOrder], Meta(min_length=1, max_length=BATCH_MAX)]
 ) -> list[PlacedOrder]:
@@ -175,13 +175,13 @@ async def _run_one(call: Call, read: _ReadOrder | Problem, answer_by: float) -> 
     return done
 
 
-@operations.delete("/polymarket/order", Access.READ)
+@operations.delete("/polymarket/order", Access.READ, kind=Kind.CANCEL)
 async def cancel_order(call: Call, body: OneOrder) -> Canceled:
     """Cancel an order."""
     return await _cancel(call, [body.order_id])
 
 
-@operations.delete("/polymarket/orders", Access.READ)
+@operations.delete("/polymarket/orders", Access.READ, kind=Kind.CANCEL)
 async def cancel_orders(
     call: Call, body: Annotated[list[str], Meta(max_length=CANCELS_MAX)]
 ) -> Canceled:
@@ -189,13 +189,13 @@ async def cancel_orders(
     return await _cancel(call, body)
 
 
-@operations.delete("/polymarket/cancel-all", Access.READ)
+@operations.delete("/polymarket/cancel-all", Access.READ, kind=Kind.CANCEL)
 async def cancel_all(call: Call) -> Canceled:
     """Cancel all orders."""
     return await _cancel_all(call, 0)
 
 
-@operations.delete("/polymarket/cancel-market-orders", Access.READ)
+@operations.delete("/polymarket/cancel-market-orders", Access.READ, kind=Kind.CANCEL)
 async def cancel_market_orders(call: Call, body: OrdersOf) -> Canceled:
     """Cancel the orders of a market, or of one of its tokens."""
     if body.asset_id:
@@ -352,7 +352,10 @@ async def _cancel_one(call: Call, name: str) -> str:
         return _GONE
     try:
         await act(
-            call, lambda orders: orders.cancel(0, **order._asdict(), account=call.account), "cancel"
+            call,
+            lambda orders: orders.cancel(0, **order._asdict(), account=call.account),
+            "cancel",
+            is_cancel=True,
         )
     except RejectedError as error:
         return _GONE if error.code is Code.UNKNOWN_ORDER else problem_of(error).message
@@ -362,7 +365,12 @@ async def _cancel_one(call: Call, name: str) -> str:
 async def _cancel_all(call: Call, market: int) -> Canceled:
     client = call.services.exchange.client
     found = await client.queries.open_orders(call.account, market=market)
-    await act(call, lambda orders: orders.cancel_all(market, account=call.account), "cancel")
+    await act(
+        call,
+        lambda orders: orders.cancel_all(market, account=call.account),
+        "cancel",
+        is_cancel=True,
+    )
     kept = set[int]()
     if call.caller.slot:  # A key with a budget cancels only its own orders.
         left = await client.queries.open_orders(call.account, market=market)
