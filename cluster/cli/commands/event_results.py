@@ -22,6 +22,7 @@ from quorumbook.cluster.cli.commands.options.final_steps import (
 )
 from quorumbook.cluster.cli.commands.options.market_names import EVENT, is_called
 from quorumbook.cluster.cli.commands.options.titles import catalogue_of
+from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.console import print_lines
@@ -271,9 +272,9 @@ async def _decision(
     stake = await read_stake(data, client, event)
     if not stake.unsettled:
         reason = "is resolved, and that is final" if stake.markets else "has no markets"
-        raise DeploymentError(f"event {event} {reason}")
+        raise WrongInputError(f"event {event} {reason}")
     if trading := _trading(stake):
-        raise DeploymentError(
+        raise WrongInputError(
             f"market {trading[0].number} is not closed; `quorumbook event close {event}` closes all"
         )
     numbers = [market.number for market in stake.unsettled]
@@ -291,17 +292,17 @@ async def _decision(
 
 
 def _require_fitting(decision: Decision, *, is_correction: bool) -> None:
-    """Raise DeploymentError for a proposal that would replace one, and a correction of none."""
+    """Raise WrongInputError for a proposal that would replace one, and a correction of none."""
     event = decision.stake.event.number
     if is_correction and not decision.before:
-        raise DeploymentError(
+        raise WrongInputError(
             f"event {event} has no proposed result; `quorumbook event propose` proposes one"
         )
     if not is_correction and (
         any(one.market in decision.before for one in decision.steps)
         or any(decision.prices[market] != price for market, price in decision.before.items())
     ):
-        raise DeploymentError(
+        raise WrongInputError(
             f"event {event} has another or a disputed result; use `quorumbook event correct`"
         )
 
@@ -322,14 +323,14 @@ def _winners(stake: Stake, words: Sequence[str]) -> set[int]:
                 f"{one.number} ({stake.titles.of(one)})" for one in found or stake.markets
             )
             count = "several markets" if found else "no market"
-            raise DeploymentError(
+            raise WrongInputError(
                 f"{text!r} names {count} of event {event.number}: there are {known}"
             )
         if found[0].state in RESOLVED and found[0].price != PRICE_SCALE:
-            raise DeploymentError(f"market {found[0].number} has not won, and that is final")
+            raise WrongInputError(f"market {found[0].number} has not won, and that is final")
         chosen.add(found[0].number)
     if event.exclusive and len(chosen) > 1:
-        raise DeploymentError(f"event {event.number} is exclusive, so it has one winner")
+        raise WrongInputError(f"event {event.number} is exclusive, so it has one winner")
     return chosen
 
 

@@ -23,13 +23,13 @@ from quorumbook.cluster.cli.commands.options.titles import (
 )
 from quorumbook.cluster.cli.commands.options.values import FEE_BPS, PRICE, TITLE
 from quorumbook.cluster.cli.commands.reporting.currency import currency
+from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError
 from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
 from quorumbook.cluster.cli.commands.reporting.pages import Page, page_options
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.series import import_markets
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.console import price, print_lines, shares
-from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.market_table import (
     COLUMNS,
     STATES,
@@ -138,12 +138,12 @@ def create(
     async def work(client: Client) -> int:
         is_real = await has_real_money(client)
         if is_real and closes_at_ns is None:
-            raise DeploymentError(f"--closes is missing: {NEEDS_CLOSING}")
+            raise WrongInputError(f"--closes is missing: {NEEDS_CLOSING}")
         if closes_at_ns and closes_at_ns <= time.time_ns():
-            raise DeploymentError(f"--closes: {at_text(closes_at_ns)} has passed")
+            raise WrongInputError(f"--closes: {at_text(closes_at_ns)} has passed")
         model = await model_of(client, like) if like else None
         if model and model.limits is None:
-            raise DeploymentError(
+            raise WrongInputError(
                 "--like also copies trading limits, which this key may not read: use an "
                 "operator's key, or leave out --like"
             )
@@ -151,7 +151,7 @@ def create(
             model and any(model.limits or ()) and (await protection_of(client)).operators
         )
         if needs_vote and at_once:
-            raise DeploymentError(
+            raise WrongInputError(
                 f"the trading limits of market {like} need a vote, so leave out --open, and open "
                 "the new market after that vote"
             )
@@ -436,10 +436,10 @@ async def _open(client: Client, market: int) -> Reply:
 
 
 async def _require_rivals(client: Client, number: int, market: str, least: int) -> None:
-    """Raise DeploymentError for an exclusive event with fewer than `least` markets."""
+    """Raise WrongInputError for an exclusive event with fewer than `least` markets."""
     event = await client.queries.event(number)
     if event is not None and event.exclusive and event.markets < least:
-        raise DeploymentError(
+        raise WrongInputError(
             f"{market} would be the only market of event {number}. The event is exclusive, so "
             "that market could only resolve to YES. Create all markets first, then run "
             "`quorumbook market open` for each"

@@ -16,7 +16,7 @@ from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.key_options import role_key_option
 from quorumbook.cluster.cli.commands.options.titles import catalogue_of
 from quorumbook.cluster.cli.commands.reporting.currency import currency
-from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
+from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError, failures_explained
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option, wide_option
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.runtime.local.deployment import open_deployment
@@ -226,7 +226,7 @@ def run(
         is_in_use = is_copy(data, file) or is_remembered(data, record_of(file.absolute()))
         content = read_file_in_use(data, file) if is_in_use else read_markets_file(file)
         if not content.templates and file.suffix.lower() != ".toml":
-            raise DeploymentError(f"{file} has no [[series]] or [[matches]]")
+            raise WrongInputError(f"{file} has no [[series]] or [[matches]]")
         # After the last series was removed, a scheduler must still keep its periods shut.
         scheduler = Scheduler(content, _connector(data, nodes, key, authorities), catalogue)
         asyncio.run(until_stopped(scheduler.run, scheduler, metrics))

@@ -16,6 +16,13 @@ class VoteCounted(click.ClickException):
     exit_code = failure.VOTE_COUNTED
 
 
+class WrongInputError(click.ClickException):
+    """The user has asked for something that does not fit a market or an event.
+
+    The exit code is 1, and not that of wrong usage: only the exchange's state shows the mistake.
+    """
+
+
 @contextmanager
 def failures_explained(*kinds: type[Exception]) -> Iterator[None]:
     """End the program with code 1 and one sentence for a known error, or for one of `kinds`."""
