@@ -23,6 +23,10 @@ _MARGIN_NS: Final = 16 * NANOSECONDS_PER_SECOND
 _log = structlog.get_logger()
 
 
+class ChangedMarketError(Exception):
+    """A market is worse than its plan; the message says how."""
+
+
 class Changed(NamedTuple):
     """A market that differs from its plan."""
 
@@ -44,61 +48,66 @@ async def hold_back_changed(
         market = listing.markets.get(plan.name)
         if market is None or market.state in _OVER:
             continue
-        if plan.name in listing.unfinished:
-            reason = await _other_fees(client, market, plan)
-        else:
-            reason = await _difference(client, market, plan, needs_delay=needs_delay)
-        if reason:
+        try:
+            if plan.name in listing.unfinished:
+                await _verify_fees(client, market, plan)
+            else:
+                await _verify_finished(client, market, plan, needs_delay=needs_delay)
+        except ChangedMarketError as error:
             listing.unfinished.discard(plan.name)
-            found.append(Changed(market.number, reason, await _hold_back(client, market, plan)))
+            found.append(Changed(market.number, str(error), await _hold_back(client, market, plan)))
     return found
 
 
-async def _difference(
+async def _verify_finished(
     client: Client, market: MarketRecord, plan: MarketPlan, *, needs_delay: bool
-) -> str:
+) -> None:
     times = await client.queries.market_times(market.number)
     if market.state == MarketState.CREATED and not (times and times.opens_at_ns):
-        return ""  # It does not open.
+        return  # It does not open.
     closes_ns = times.closes_at_ns if times else 0
     earlier_end_ns = plan.rule.earlier_end_ns if plan.rule else 0
     if closes_ns not in {plan.closes_ns, earlier_end_ns or plan.closes_ns}:
         now = await client.queries.market(market.number)
         if now is None or now.state in _OVER:
-            return ""  # It has just closed, which deletes its times.
+            return  # It has just closed, which deletes its times.
         closes = f"closes at {at_text(closes_ns)}" if closes_ns else "never closes"
-        return f"it {closes}, and its period ends at {at_text(plan.closes_ns)}"
-    if reason := await shorter_delay(client, market, plan):
+        raise ChangedMarketError(f"it {closes}, and its period ends at {at_text(plan.closes_ns)}")
+    try:
+        await verify_delay(client, market, plan)
+    except ChangedMarketError as error:
         if needs_delay:
-            return reason
-        _log.warning("market_without_its_delay", market=market.number, reason=reason)
-    return await changed_terms(client, market, plan, is_finished=True)
+            raise
+        _log.warning("market_without_its_delay", market=market.number, reason=str(error))
+    await verify_terms(client, market, plan, is_finished=True)
 
 
-async def shorter_delay(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
-    """Return how a market's taker delay is shorter than planned, if the rules have delays."""
+async def verify_delay(client: Client, market: MarketRecord, plan: MarketPlan) -> None:
+    """Raise ChangedMarketError for a shorter taker delay than planned, if the rules have delays."""
     planned_ns = plan.terms.taker_delay_ns
     if not planned_ns or (await client.queries.status()).rules_version < RULES_WITH_DELAY:
-        return ""
+        return
     delay_ns = await client.queries.taker_delay(market.number)
-    if delay_ns >= planned_ns:
-        return ""
-    return f"its taker delay is {delay_ns / 1e6:g} ms, and the file has {planned_ns / 1e6:g} ms"
+    if delay_ns < planned_ns:
+        raise ChangedMarketError(
+            f"its taker delay is {delay_ns / 1e6:g} ms, and the file has {planned_ns / 1e6:g} ms"
+        )
 
 
-async def changed_terms(
+async def verify_terms(
     client: Client, market: MarketRecord, plan: MarketPlan, *, is_finished: bool
-) -> str:
-    """Return how a market's fees, or once it has them its terms, are worse than planned."""
-    fees = await _other_fees(client, market, plan)
-    return fees or (await _weaker_terms(client, market, plan) if is_finished else "")
+) -> None:
+    """Raise ChangedMarketError for worse fees than planned, or worse terms once it has them."""
+    await _verify_fees(client, market, plan)
+    if is_finished:
+        await _verify_resolution(client, market, plan)
 
 
-async def _other_fees(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+async def _verify_fees(client: Client, market: MarketRecord, plan: MarketPlan) -> None:
     """Lower fees are no danger, and the file may have raised them since."""
     taker, maker, terms = market.taker_fee_bps, market.maker_fee_bps, plan.terms
     if taker > terms.taker_fee_bps or maker > terms.maker_fee_bps:
-        return (
+        raise ChangedMarketError(
             f"its fees are {taker}/{maker} basis points, and the file has "
             f"{terms.taker_fee_bps}/{terms.maker_fee_bps}"
         )
@@ -106,18 +115,20 @@ async def _other_fees(client: Client, market: MarketRecord, plan: MarketPlan) ->
     for one in await client.queries.fee_schedules() if rules else ():
         is_own = rules is not None and one.number == rules.schedule
         if is_own and (one.rebate_bps or one.shape == FeeShape.FLAT):
-            return f"its fee schedule {one.number} has a rebate or flat fees"
-    return ""
+            raise ChangedMarketError(f"its fee schedule {one.number} has a rebate or flat fees")
 
 
-async def _weaker_terms(client: Client, market: MarketRecord, plan: MarketPlan) -> str:
+async def _verify_resolution(client: Client, market: MarketRecord, plan: MarketPlan) -> None:
     terms = await client.queries.market_terms(market.number)
     seconds = plan.terms.challenge_ns // NANOSECONDS_PER_SECOND
     if terms is not None and terms.challenge_seconds < seconds:
-        return f"its challenge window is {terms.challenge_seconds} s, and the file has {seconds} s"
+        raise ChangedMarketError(
+            f"its challenge window is {terms.challenge_seconds} s, and the file has {seconds} s"
+        )
     if terms is not None and terms.quorum < plan.terms.quorum:
-        return f"its quorum is {terms.quorum}, and the file has {plan.terms.quorum}"
-    return ""
+        raise ChangedMarketError(
+            f"its quorum is {terms.quorum}, and the file has {plan.terms.quorum}"
+        )
 
 
 async def _hold_back(client: Client, market: MarketRecord, plan: MarketPlan) -> bool:

@@ -18,29 +18,34 @@ from quorumbook.cluster.services.markets.listing import event_key, market_key
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
 
 
-async def falsehood(client: Client, listed: Listed) -> str:
-    """Return why the log shows a market to be false; "" if it does not. Raises ClientError."""
+class ForeignMarketError(Exception):
+    """Somebody else than the scheduler may have listed a market; the message says what shows it."""
+
+
+async def verify_listing(client: Client, listed: Listed) -> None:
+    """Raise ForeignMarketError if the log shows a market to be false, or ClientError."""
     queries, plan = client.queries, listed.event
     event = await queries.event_by_key(event_key(plan))
     if event is None or event.number != listed.event_number or event.name != plan.name:
-        return "its event is not the one with the match's key"
+        raise ForeignMarketError("its event is not the one with the match's key")
     if bool(event.exclusive) != plan.exclusive:
-        return "its event is of the wrong kind"
+        raise ForeignMarketError("its event is of the wrong kind")
     terms = await queries.market_terms(listed.number)
     if terms is None or terms.key != key_number(market_key(plan, listed.plan)):
-        return "it was listed with another `winner`, other scores or another `wait`"
+        raise ForeignMarketError(
+            "it was listed with another `winner`, other scores or another `wait`"
+        )
     if (match := listed.plan.match) and match.listing > 1:
         name = replace(match, listing=match.listing - 1).event_name
         earlier = await queries.event_by_key(event_key(replace(plan, name=name)))
         if earlier is None or not 0 < earlier.markets == earlier.settled:
-            return "the match's earlier markets are not paid out"
+            raise ForeignMarketError("the match's earlier markets are not paid out")
     if plan.exclusive:
         names = [one.name for one in await queries.markets(event.number)]
         planned = [one.name for one in plan.markets]
         # Until it opens, the scheduler may still be creating the others.
         if names != (planned if event.started else planned[: len(names)]):
-            return "its event has other markets"
-    return ""
+            raise ForeignMarketError("its event has other markets")
 
 
 async def has_planned_rules(client: Client, listed: Listed) -> bool:

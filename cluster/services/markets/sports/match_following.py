@@ -15,7 +15,10 @@ from quorumbook.cluster.services.markets.maker.ladder import Grid
 from quorumbook.cluster.services.markets.maker.quoting import Outcome, Quoter
 from quorumbook.cluster.services.markets.maker.spreads import Stake
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
-from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.false_matches import (
+    ForeignMarketError,
+    verify_listing,
+)
 from quorumbook.cluster.services.markets.sports.odds_board import FairValue
 from quorumbook.cluster.services.markets.sports.odds_feed import OddsFeed
 from quorumbook.cluster.services.markets.sports.odds_quotes import odds_changes
@@ -91,7 +94,9 @@ class MatchMarket:
             return Outcome(is_over=True)
         is_open = market.state == MarketState.OPEN
         if is_open and not self._is_verified:
-            self._is_verified = not await falsehood(self._client, self._listed)
+            with suppress(ForeignMarketError):  # It gets no quotes.
+                await verify_listing(self._client, self._listed)
+                self._is_verified = True
         # After the orders were read: a fill in between then counts twice, and never not at all.
         await self._books.catch_up()
         now_ns = max(time.time_ns(), status.stamp_ns)

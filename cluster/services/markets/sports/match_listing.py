@@ -14,14 +14,21 @@ from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.runtime.catalogue.team_names import names_digest
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets import listing as steps
-from quorumbook.cluster.services.markets.changed_markets import changed_terms, shorter_delay
+from quorumbook.cluster.services.markets.changed_markets import (
+    ChangedMarketError,
+    verify_delay,
+    verify_terms,
+)
 from quorumbook.cluster.services.markets.directory import Listed
 from quorumbook.cluster.services.markets.importing import check_terms
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import EventPlan
 from quorumbook.cluster.services.markets.resolvers.reading import NotYetError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
-from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.false_matches import (
+    ForeignMarketError,
+    verify_listing,
+)
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.left_out import LeftOut
 from quorumbook.cluster.services.markets.sports.payouts import is_without_result
@@ -138,16 +145,22 @@ async def _require_unchanged(client: Client, one: Listing) -> None:
     for plan in one.plan.markets:
         record = one.markets[plan.name]
         listed = Listed(record.number, record.event, plan, one.plan, record, one.event)
-        is_finished = plan.name not in one.unfinished
-        reason = await falsehood(client, listed)
-        reason = reason or await changed_terms(client, record, plan, is_finished=is_finished)
-        if is_finished:
-            reason = reason or await shorter_delay(client, record, plan)
-        terms = await client.queries.market_terms(record.number) if is_finished else None
-        if terms is not None and terms.rules_hash != rules_hash(plan.texts.rules):
-            reason = reason or "it has other rules"
-        times = await client.queries.market_times(record.number) if is_finished else None
-        if is_finished and not (times and 0 < times.closes_at_ns <= plan.closes_ns):
-            reason = reason or "it does not close by its deadline"
-        if reason:
-            raise DeploymentError(f"market {record.number} is not used: {reason}")
+        try:
+            await _verify_market(client, listed, is_finished=plan.name not in one.unfinished)
+        except (ForeignMarketError, ChangedMarketError) as error:
+            raise DeploymentError(f"market {record.number} is not used: {error}") from error
+
+
+async def _verify_market(client: Client, listed: Listed, *, is_finished: bool) -> None:
+    record, plan = listed.record, listed.plan
+    await verify_listing(client, listed)
+    await verify_terms(client, record, plan, is_finished=is_finished)
+    if not is_finished:
+        return
+    await verify_delay(client, record, plan)
+    terms = await client.queries.market_terms(record.number)
+    if terms is not None and terms.rules_hash != rules_hash(plan.texts.rules):
+        raise ChangedMarketError("it has other rules")
+    times = await client.queries.market_times(record.number)
+    if not (times and 0 < times.closes_at_ns <= plan.closes_ns):
+        raise ChangedMarketError("it does not close by its deadline")

@@ -23,9 +23,10 @@ from quorumbook.cluster.services.markets.resolvers.reading import (
 )
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.sports.false_matches import (
-    falsehood,
+    ForeignMarketError,
     has_planned_rules,
     listed_rules,
+    verify_listing,
 )
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixtures import FixtureRounds
@@ -77,13 +78,20 @@ class MatchResults:
 
     async def verify(self, case: Case) -> None:
         """Raise MarketsFileError for a market that may be false, or DatabaseError."""
-        reason = await falsehood(self._client, case.listed)
-        if not reason and self._catalogue is not None:
-            rules = await listed_rules(self._client.cluster_id, [case.listed], self._catalogue)
-            reason, case.is_real_match = "" if rules else "the catalogue lacks it", bool(rules)
-        if reason:
-            raise MarketsFileError(f"this scheduler may not have listed it: {reason}")
+        try:
+            await verify_listing(self._client, case.listed)
+            await self._verify_in_catalogue(case)
+        except ForeignMarketError as error:
+            raise MarketsFileError(f"this scheduler may not have listed it: {error}") from error
         case.is_verified, case.failure, case.tries = True, "", 0
+
+    async def _verify_in_catalogue(self, case: Case) -> None:
+        if self._catalogue is None:
+            return
+        rules = await listed_rules(self._client.cluster_id, [case.listed], self._catalogue)
+        case.is_real_match = bool(rules)
+        if not rules:
+            raise ForeignMarketError("the catalogue lacks it")
 
     async def confirm(self, case: Case) -> None:
         """Note that the provider has a match. Raises SourceFailedError if it does not."""

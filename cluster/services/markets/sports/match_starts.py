@@ -15,7 +15,10 @@ from quorumbook.client import Client
 from quorumbook.cluster.services.markets.directory import Listed
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
-from quorumbook.cluster.services.markets.sports.false_matches import falsehood
+from quorumbook.cluster.services.markets.sports.false_matches import (
+    ForeignMarketError,
+    verify_listing,
+)
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
 from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
@@ -51,8 +54,13 @@ class MatchStarts:
         fixture = self._coming[match.table].get(match.id)
         if fixture is None or not fixture.has_teams(match.teams):
             return 1
-        is_too_late = fixture.starts_ns >= match.deadline_ns
-        return 1 if is_too_late or await falsehood(self._client, listed) else fixture.starts_ns
+        if fixture.starts_ns >= match.deadline_ns:
+            return 1
+        try:
+            await verify_listing(self._client, listed)
+        except ForeignMarketError:
+            return 1
+        return fixture.starts_ns
 
     async def _watch(self, table: Matches, changed: Callable[[str, set[str]], None]) -> None:
         missed = 0
