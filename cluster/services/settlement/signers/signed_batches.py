@@ -17,6 +17,10 @@ _FREE_BYTES: Final = 128 << 10
 """Room for a commit that splits pages, and for its journal. The check writes only one page."""
 
 
+class ConflictError(SignerError):
+    """A batch contradicts the record, and must not be signed."""
+
+
 class SignedBatch(NamedTuple):
     """A batch in the record, with the last inbox entry that it has consumed."""
 
@@ -45,8 +49,8 @@ class SignedBatches:
             self._newest: set[tuple[bytes, int, bytes]] = set(database.execute(last))
             """An older copy of the record has neither signed nor forgotten one of these."""
 
-    def refusal(self, request: Request, digest: bytes) -> str:
-        """Return why a batch must not be signed, or record it and return "".
+    def add(self, request: Request, digest: bytes) -> None:
+        """Record a batch, which may then be signed, or raise ConflictError.
 
         It must be the only one with its sequence, and fit the signed ones before and after it.
         Raises SignerError if the record cannot be read or written: then nothing may be signed.
@@ -56,12 +60,10 @@ class SignedBatches:
             database.execute("BEGIN IMMEDIATE")
             self._require_newest(database)
             changes = database.total_changes
-            if refusal := _refusal(database, request, digest):
-                return refusal
+            _insert(database, request, digest)
         if database.total_changes > changes:
             self._newest.clear()
         self._newest.add((_key_of(request.vault), request.header.sequence, digest))
-        return ""
 
     def newest_first(self, vault: Vault) -> Iterator[SignedBatch]:
         """Yield a vault's batches. Those that version 0.5 or older has signed are left out."""
@@ -176,17 +178,23 @@ def _is_forgotten(database: sqlite3.Connection, digest: bytes) -> bool:
     return database.execute(query, (digest,)).fetchone() is not None
 
 
-def _refusal(database: sqlite3.Connection, request: Request, digest: bytes) -> str:
+def _insert(database: sqlite3.Connection, request: Request, digest: bytes) -> None:
     vault = _key_of(request.vault)
     sequence, previous = request.header.sequence, request.header.previous
     if _is_forgotten(database, digest):
-        return f"this batch {sequence} was forgotten, because the vault can never accept it"
+        raise ConflictError(
+            f"this batch {sequence} was forgotten, because the vault can never accept it"
+        )
     before = _signed(database, vault, sequence - 1)
     if before is not None and before[0] != previous:
-        return f"batch {sequence} does not follow the batch {sequence - 1} that was signed"
+        raise ConflictError(
+            f"batch {sequence} does not follow the batch {sequence - 1} that was signed"
+        )
     behind = _signed(database, vault, sequence + 1)
     if behind is not None and behind[1] != digest:
-        return f"the batch {sequence + 1} that was signed does not follow this batch {sequence}"
+        raise ConflictError(
+            f"the batch {sequence + 1} that was signed does not follow this batch {sequence}"
+        )
     signed = _signed(database, vault, sequence)
     if signed is None:
         row = vault, sequence, digest, previous
@@ -194,8 +202,7 @@ def _refusal(database: sqlite3.Connection, request: Request, digest: bytes) -> s
         inbox = digest, request.header.inbox_cursor, request.header.inbox_hash
         database.execute("INSERT OR IGNORE INTO inboxes VALUES (?, ?, ?, NULL)", inbox)
     elif signed[0] != digest:
-        return f"another batch {sequence} was signed"
-    return ""
+        raise ConflictError(f"another batch {sequence} was signed")
 
 
 def _signed(

@@ -105,12 +105,10 @@ class SignerServer:
             "digest": "0x" + digest.hex(),
         }
         try:
-            refusal = self._record.refusal(request, digest)
+            self._record.add(request, digest)
         except SignerError as error:
-            refusal = str(error)
-        if refusal:
-            log.error("batch_refused", reason=refusal, **facts)
-            return Answer(refusal=refusal)
+            log.error("batch_refused", reason=str(error), **facts)  # noqa: TRY400 - no bug
+            return Answer(refusal=str(error))
         log.info("batch_signed", **facts)
         return Answer(signature=sign(self._key, digest))
 

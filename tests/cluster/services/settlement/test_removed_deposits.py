@@ -29,7 +29,10 @@ from quorumbook.cluster.services.settlement.settler.fast_deposits import (
     FastDeposits,
 )
 from quorumbook.cluster.services.settlement.signers.remote_signer import Request
-from quorumbook.cluster.services.settlement.signers.signed_batches import SignedBatches
+from quorumbook.cluster.services.settlement.signers.signed_batches import (
+    ConflictError,
+    SignedBatches,
+)
 from quorumbook.cluster.services.settlement.signers.signers import Vault
 from quorumbook.config.chain_providers import opinions
 from quorumbook.contracts.deploy import DeploymentRefusedError
@@ -88,7 +91,11 @@ class Credited:
     def sign(self, record: SignedBatches, sequence: int, **changes: Any) -> str:
         fields = {"inbox_cursor": self.index, "inbox_hash": self.hash, **changes}
         header = replace(FIRST, sequence=sequence, **fields)
-        return record.refusal(Request(self.vault, header, bytes(32)), digest(header))
+        try:
+            record.add(Request(self.vault, header, bytes(32)), digest(header))
+        except ConflictError as error:
+            return str(error)
+        return ""
 
     def forget(self, file: Path, urls: str = "") -> Forgotten:
         with closing(SignedBatches(file)) as record:

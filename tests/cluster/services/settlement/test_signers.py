@@ -22,6 +22,7 @@ from quorumbook.cluster.services.settlement.signers.key_signers import (
 )
 from quorumbook.cluster.services.settlement.signers.remote_signer import Request
 from quorumbook.cluster.services.settlement.signers.signatures import signer
+from quorumbook.cluster.services.settlement.signers.signed_batches import ConflictError
 from quorumbook.cluster.services.settlement.signers.signer_server import SignedBatches, SignerServer
 from quorumbook.cluster.services.settlement.signers.signers import SignerError
 from tests.support.node.small_disk import small_disk  # noqa: F401 - a fixture
@@ -92,13 +93,15 @@ def test_gap_in_the_signing_record_accepts_only_a_batch_that_links_both_ends(
     third = msgspec.structs.replace(FIRST, sequence=3, previous=b"2" * 32)
     with closing(SignedBatches(tmp_path / "signed")) as record:
 
-        def refusal(header: Header, signed: bytes) -> str:
-            return record.refusal(Request(VAULT, header, bytes(32)), signed)
+        def add(header: Header, signed: bytes) -> None:
+            record.add(Request(VAULT, header, bytes(32)), signed)
 
-        assert refusal(FIRST, b"1" * 32) == refusal(third, b"3" * 32) == ""
+        add(FIRST, b"1" * 32)
+        add(third, b"3" * 32)
         second = msgspec.structs.replace(FIRST, sequence=2, previous=b"1" * 32)
-        assert "does not follow this batch 2" in refusal(second, b"another".ljust(32))
-        assert refusal(second, b"2" * 32) == ""
+        with pytest.raises(ConflictError, match="does not follow this batch 2"):
+            add(second, b"another".ljust(32))
+        add(second, b"2" * 32)
 
 
 @pytest.mark.integration
@@ -184,13 +187,14 @@ def test_signer_refuses_to_sign_while_its_record_is_unwritable(tmp_path: Path) -
 def test_health_check_leaves_the_signing_record_unchanged(tmp_path: Path) -> None:
     file = tmp_path / "signed"
     with closing(SignedBatches(file)) as record:
-        assert record.refusal(Request(VAULT, FIRST, bytes(32)), b"1" * 32) == ""
+        record.add(Request(VAULT, FIRST, bytes(32)), b"1" * 32)
         before = file.read_bytes()
 
         assert record.trouble() == ""
 
         assert (file.read_bytes(), list(tmp_path.iterdir())) == (before, [file])
-        assert "another batch" in record.refusal(Request(VAULT, FIRST, bytes(32)), b"2" * 32)
+        with pytest.raises(ConflictError, match="another batch"):
+            record.add(Request(VAULT, FIRST, bytes(32)), b"2" * 32)
 
 
 @pytest.mark.parametrize("how", ["renamed", "overwritten", "emptied"])
@@ -203,13 +207,13 @@ def test_running_signer_never_uses_an_older_record(
     first, second = (Request(VAULT, one, bytes(32)) for one in (FIRST, batch_after(FIRST)))
     with ExitStack() as ending:
         record = ending.enter_context(closing(SignedBatches(file)))
-        assert record.refusal(first, digest(FIRST)) == ""
+        record.add(first, digest(FIRST))
         older = file.read_bytes()
-        assert record.refusal(second, b"1" * 32) == ""
+        record.add(second, b"1" * 32)
         newest = file.read_bytes()
         if has_restarted:
             record = ending.enter_context(closing(SignedBatches(file)))
-        assert record.refusal(first, digest(FIRST)) == ""
+        record.add(first, digest(FIRST))
 
         if how == "renamed":
             file.unlink()
@@ -219,10 +223,11 @@ def test_running_signer_never_uses_an_older_record(
         for _ in range(3):
             assert "has lost batch 2" in record.trouble()
             with pytest.raises(SignerError, match="has lost batch 2"):
-                record.refusal(second, b"2" * 32)
+                record.add(second, b"2" * 32)
         file.write_bytes(newest)
         assert record.trouble() == ""
-        assert "another batch 2" in record.refusal(second, b"2" * 32)
+        with pytest.raises(ConflictError, match="another batch 2"):
+            record.add(second, b"2" * 32)
 
 
 def test_health_check_notices_a_reader_that_would_block_a_commit(tmp_path: Path) -> None:
@@ -237,7 +242,7 @@ def test_health_check_notices_a_reader_that_would_block_a_commit(tmp_path: Path)
 def test_health_check_notices_a_damaged_table(tmp_path: Path) -> None:
     file = tmp_path / "signed"
     with closing(SignedBatches(file)) as record:
-        assert record.refusal(Request(VAULT, FIRST, bytes(32)), b"1" * 32) == ""
+        record.add(Request(VAULT, FIRST, bytes(32)), b"1" * 32)
         record.close()  # It forgets the pages that it has read.
         file.write_bytes(file.read_bytes()[:4_096] + b"\xff" * 4_096)
 
