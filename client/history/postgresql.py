@@ -262,11 +262,8 @@ class PostgresqlDatabase(Database):
     def check_writable(self, prefix: str = "") -> None:
         """Raise UnsuitableDatabaseError for a replica, a wrong encoding or missing rights."""
         with self.transaction(read_only=True) as transaction:
-            obstacle = _server_obstacle(transaction) or _missing_right(transaction, prefix)
-        if obstacle == _OWNER_MIGRATES:  # This ends by itself, so programs wait as in an outage.
-            raise DatabaseUnavailableError(f"{self.name}: {obstacle}")
-        if obstacle:
-            raise UnsuitableDatabaseError(f"{self.name}: {obstacle}")
+            _require_suitable_server(transaction, self.name)
+            _require_rights(transaction, self.name, prefix)
 
     def _connect(self) -> Any:  # noqa: ANN401
         return connect(self._address, self.limits)
@@ -305,45 +302,50 @@ def _kind_of(error: psycopg.Error) -> type[DatabaseError]:
     return DatabaseError
 
 
-def _server_obstacle(transaction: Transaction) -> str:
-    """Return what is wrong with the server or the database; "" if nothing is."""
+def _require_suitable_server(transaction: Transaction, name: str) -> None:
+    """Raise UnsuitableDatabaseError for a replica or a wrong encoding."""
     ((is_replica, encoding),) = transaction.rows(
         "SELECT pg_is_in_recovery(), current_setting('server_encoding')"
     )
     if is_replica:
-        return (
-            "the server is a read-only replica. Name the primary, or all servers with "
+        raise UnsuitableDatabaseError(
+            f"{name}: the server is a read-only replica. Name the primary, or all servers with "
             "?target_session_attrs=read-write"
         )
     # A database that is in use keeps working, with `storable`.
     if encoding not in _ANY_TEXT and not transaction.has_table("schema_versions"):
-        return (
-            f"its encoding {encoding} cannot store all names. Create it with "
+        raise UnsuitableDatabaseError(
+            f"{name}: its encoding {encoding} cannot store all names. Create it with "
             "CREATE DATABASE ... ENCODING 'UTF8' TEMPLATE template0"
         )
-    return ""
 
 
-def _missing_right(transaction: Transaction, prefix: str) -> str:
-    """Return which right the user lacks, and the statement that grants it; "" if none."""
+def _require_rights(transaction: Transaction, name: str, prefix: str) -> None:
+    """Raise UnsuitableDatabaseError with a missing right, and the statement that grants it."""
     ((user, database, schema, may_create, may_use_temporary),) = transaction.rows(
         "SELECT quote_ident(current_user), quote_ident(current_database()), "
         "quote_ident(current_schema()), has_schema_privilege(current_schema(), 'CREATE'), "
         "has_database_privilege(current_database(), 'TEMPORARY')"
     )
     if schema is None:
-        return f"search_path has no schema that exists and that {user} may use"
+        raise UnsuitableDatabaseError(
+            f"{name}: search_path has no schema that exists and that {user} may use"
+        )
     if not may_create and is_migrated_by_owner(transaction):
-        return "" if prefix else _OWNER_MIGRATES
+        if prefix:
+            return
+        # This ends by itself, so programs wait as in an outage.
+        raise DatabaseUnavailableError(f"{name}: {_OWNER_MIGRATES}")
     if not may_create:
-        return (
-            f"permission denied for schema {schema}. Run GRANT CREATE ON SCHEMA {schema} TO {user}"
+        raise UnsuitableDatabaseError(
+            f"{name}: permission denied for schema {schema}. "
+            f"Run GRANT CREATE ON SCHEMA {schema} TO {user}"
         )
     if not prefix:
-        return ""
+        return
     if not may_use_temporary:
-        return (
-            "permission denied for temporary tables. "
+        raise UnsuitableDatabaseError(
+            f"{name}: permission denied for temporary tables. "
             f"Run GRANT TEMPORARY ON DATABASE {database} TO {user}"
         )
     foreign = transaction.row(
@@ -353,8 +355,8 @@ def _missing_right(transaction: Transaction, prefix: str) -> str:
         (prefix,),
     )
     if foreign is not None:
-        return (
-            f"permission denied for new partitions: {foreign[0]} belongs to {foreign[1]}. Make "
-            f"{user} the owner of the tables; for a dump, use pg_restore --no-owner --role {user}"
+        raise UnsuitableDatabaseError(
+            f"{name}: permission denied for new partitions: {foreign[0]} belongs to "
+            f"{foreign[1]}. Make {user} the owner of the tables; for a dump, use "
+            f"pg_restore --no-owner --role {user}"
         )
-    return ""
