@@ -1,24 +1,23 @@
 """Says in plain words which limit a field has broken. The decoder's words are for programmers."""
 
-import re
 from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.services.web.http.problems import Problem, invalid
 
-_LIMITS: Final = (
-    (r"Expected `array` of length <= (\d+)", "give at most {number} entries in {field}"),
-    (r"Expected `array` of length >= (\d+)", "give {number} or more entries in {field}"),
-    (r"Expected `str` of length <= (\d+)", "use at most {number} characters in {field}"),
-    (r"Expected `str` of length >= (\d+)", "use {number} or more characters in {field}"),
-    (r"Expected `(?:int|float)` <= (\S+)", "the most for {field} is {number}"),
-    (r"Expected `(?:int|float)` >= (\S+)", "the least for {field} is {number}"),
-    (
-        r"Expected `str` matching regex (.*)",
-        "the value of {field} is too long, or has a wrong form",
-    ),
-)
+_LIMITS: Final = {
+    "Expected `array` of length <= ": "give at most {number} entries in {field}",
+    "Expected `array` of length >= ": "give {number} or more entries in {field}",
+    "Expected `str` of length <= ": "use at most {number} characters in {field}",
+    "Expected `str` of length >= ": "use {number} or more characters in {field}",
+    "Expected `int` <= ": "the most for {field} is {number}",
+    "Expected `int` >= ": "the least for {field} is {number}",
+    "Expected `float` <= ": "the most for {field} is {number}",
+    "Expected `float` >= ": "the least for {field} is {number}",
+    "Expected `str` matching regex ": "the value of {field} is too long, or has a wrong form",
+}
+"""Our words, by the beginning of the decoder's message. The limit follows that."""
 
 
 def invalid_field(error: msgspec.ValidationError) -> Problem:
@@ -28,7 +27,8 @@ def invalid_field(error: msgspec.ValidationError) -> Problem:
     """
     message, _, place = str(error).partition(" - at `$")
     field = place.rstrip("`").lstrip(".")
-    for pattern, words in _LIMITS:
-        if found := re.fullmatch(pattern, message):
-            return invalid(field, words.format(number=found[1], field=f'"{field}"'))
+    for beginning, words in _LIMITS.items():
+        if message.startswith(beginning):
+            number = message.removeprefix(beginning)
+            return invalid(field, words.format(number=number, field=f'"{field}"'))
     return invalid(field, message[:1].lower() + message[1:])

@@ -103,7 +103,7 @@ def test_ok_to_stop_refuses_another_machines_node(tmp_path: Path) -> None:
     terminal = Terminal(tmp_path / "exchange")
     hosts = (f"--host=127.0.0.{number}" for number in (11, 12, 13))
     places = ("--web=127.0.0.4", "--url=https://trade.example", f"--base-port={free_base_port()}")
-    terminal("create", *hosts, *places)
+    terminal("create", *hosts, *places, "--backups=none")
 
     def refusal(data: Path, *number: str) -> str:
         result = terminal.invoke(["node", "ok-to-stop", *number, "--timeout=1", f"--data={data}"])
