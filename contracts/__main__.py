@@ -9,10 +9,7 @@ import click
 from quorumbook.contracts import adversary, artefacts
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge, install
 
-SNAPSHOTS: Final = FOLDER / "snapshots" / "VaultV2.json"
-_OF_LATER_VERSIONS: Final = "test/v[23]/*"
-_OF_VERSION_1: Final = "KeysTest|DailyCapTest|PricesTest|InvariantsTest"
-"""Tests of what has changed in version 2 of the vault, which passes all others, too."""
+SNAPSHOTS: Final = FOLDER / "snapshots" / "Vault.json"
 FILLS: Final = "fills: 2,500 among 500 accounts"
 
 
@@ -67,33 +64,16 @@ def test(*, soak: bool, new_snapshot: bool, match_path: str) -> None:
 def run_tests(
     *, soak: bool = False, new_snapshot: bool = False, match_path: str = ""
 ) -> tuple[int, str]:
-    """Run forge's tests; return its code and what it printed but the table of calls.
-
-    Without `match_path`, version 2 of the vault also runs the tests that both versions pass.
-    """
+    """Run forge's tests; return its code and what it printed but the table of calls."""
     install()
     adversary.forget()
     settings = {"FORGE_SNAPSHOT_CHECK": "false" if new_snapshot else "true"}
     if soak:
         settings["FOUNDRY_PROFILE"] = "soak"
     arguments = ["test", *(["--match-path", match_path] if match_path else [])]
-    results = [forge(arguments, settings=settings)]
-    if not match_path:
-        again = [
-            "test",
-            "--no-match-path",
-            _OF_LATER_VERSIONS,
-            "--no-match-contract",
-            _OF_VERSION_1,
-        ]
-        results.append(forge(again, settings={**settings, "QUORUMBOOK_VAULT": "VaultV2"}))
-    lines = [
-        line
-        for result in results
-        for line in result.stdout.splitlines()
-        if line and line[0] not in "|+╭╰"
-    ]
-    return max(result.returncode for result in results), "\n".join(lines)
+    result = forge(arguments, settings=settings)
+    lines = [line for line in result.stdout.splitlines() if line and line[0] not in "|+╭╰"]
+    return result.returncode, "\n".join(lines)
 
 
 def _say_tally() -> None:
@@ -108,7 +88,7 @@ def _say_tally() -> None:
 
 @app.command()
 def gas() -> None:
-    """Print the gas table that the tests compare with, and what netting saves of the same fills."""
+    """Print the gas table of the vault's version 1, and what netting saves of the same fills."""
     text = SNAPSHOTS.read_text()
     click.echo(text)
     table = {name: int(units) for name, units in json.loads(text).items()}

@@ -17,17 +17,15 @@ DEFAULT_VERSION: Final = 3
 SOURCES: Final = ("src", "test/DevelopmentUsdc.sol")
 CONTRACTS: Final = (
     "Vault",
-    "VaultV2",
-    "VaultV2Extension",
     "VaultV3Revision3",
     "VaultV3Revision3Extension",
     "MockUsdc",
 )
 """The artefacts that the sources give.
 
-`VaultV3` and `VaultV3Extension` are revision 1 of version 3, and `VaultV3Revision2` and its
-extension are revision 2. Vaults with that code are deployed, so these files never change. Commits
-4a616d81 and 6a824b67 have their sources.
+`VaultV2` and its extension are version 2. `VaultV3` and its extension are revision 1 of version 3,
+and `VaultV3Revision2` and its extension are revision 2. Vaults with that code are deployed, so
+these files never change. Commit 4a616d81 has the sources of revision 1, and 6a824b67 the others.
 """
 _SOURCE_NAMES: Final = {
     "MockUsdc": "DevelopmentUsdc",

@@ -11,11 +11,10 @@ import click
 from quorumbook.contracts.mutants.control import CONTROL
 from quorumbook.contracts.mutants.money import MONEY
 from quorumbook.contracts.mutants.mutant import Mutant
-from quorumbook.contracts.mutants.version_2 import VERSION_2
 from quorumbook.contracts.mutants.version_3 import VERSION_3
 from quorumbook.contracts.toolchain import FOLDER, ToolchainError, forge, install
 
-MUTANTS: Final = (*MONEY, *CONTROL, *VERSION_2, *VERSION_3)
+MUTANTS: Final = (*MONEY, *CONTROL, *VERSION_3)
 _QUICK: Final = {"FOUNDRY_OPTIMIZER": "false", "FOUNDRY_FUZZ_RUNS": "16", "FOUNDRY_DENY": "never"}
 _ALL: Final = "test/**/*.t.sol"
 _GAS: Final = "test/**/Gas*.t.sol"

@@ -7,7 +7,6 @@ import {Lanes} from "../src/Lanes.sol";
 import {Ledger} from "../src/Ledger.sol";
 import {Quorum} from "../src/Quorum.sol";
 import {Vault} from "../src/Vault.sol";
-import {VaultV2Extension} from "../src/v2/VaultV2Extension.sol";
 import {Fixture} from "./Fixture.sol";
 import {Payload, Sections} from "./Payload.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
@@ -277,14 +276,7 @@ contract BatchesTest is Fixture {
 
     function rotateKeys() private {
         (uint256[] memory newKeys, address[] memory newSigners) = makeKeys(0x1234, 5);
-        if (keccak256(bytes(version())) == keccak256("Vault")) {
-            vault.proposeRotation(3, newSigners, quorum(vault.rotationDigest(1, 3, newSigners)));
-        } else {
-            VaultV2Extension v2 = VaultV2Extension(address(vault));
-            uint40 deadline = uint40(block.timestamp + 2 days);
-            bytes32 digest = v2.rotationDigest(address(0), 1, 3, newSigners, deadline);
-            v2.proposeRotation(3, newSigners, deadline, quorum(digest));
-        }
+        vault.proposeRotation(3, newSigners, quorum(vault.rotationDigest(1, 3, newSigners)));
         vm.warp(block.timestamp + 1 days);
         vault.rotate();
         keys = newKeys;

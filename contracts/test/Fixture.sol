@@ -55,14 +55,8 @@ abstract contract Fixture is Cheats {
         uint8 threshold,
         address[] memory owners
     ) internal returns (Vault) {
-        string memory name = version();
         bytes memory terms = abi.encode(token, guardian, feeOwner, LEAST, leastCap, threshold, owners);
-        return Vault(create(string.concat(name, ".sol:", name), terms));
-    }
-
-    /// What has not changed between versions of the vault is called the same, and passes the same tests.
-    function version() internal virtual returns (string memory) {
-        return vm.envOr("QUORUMBOOK_VAULT", "Vault");
+        return Vault(create("Vault.sol:Vault", terms));
     }
 
     /// Create a contract from its artefact: `new` would have the compiler optimise it again for each test contract.

@@ -49,7 +49,7 @@ contract GasTest is Fixture {
     }
 
     function note(string memory name, uint256 gas) private {
-        vm.snapshotValue(version(), name, gas);
+        vm.snapshotValue("Vault", name, gas);
     }
 
     function test_gas_of_batches() external {

@@ -102,17 +102,6 @@ def test_vault_abi_has_the_functions_that_settlement_calls() -> None:
     }
 
 
-def test_batches_cost_at_most_5_percent_more_gas_in_version_2() -> None:
-    first, second = (
-        json.loads((FOLDER / "snapshots" / f"{name}.json").read_text())
-        for name in ("Vault", "VaultV2")
-    )
-    batches = [name for name in first if name.startswith(("batch", "fills"))]
-
-    assert len(batches) > 8
-    assert [name for name in batches if int(second[name]) > 1.05 * int(first[name])] == []
-
-
 def test_vault_version_2_has_every_function_of_version_1() -> None:
     assert functions("Vault") - functions("VaultV2") == set()
     assert functions("VaultV2") >= {"cancelWithdrawals", "proposePrices", "announceMove", "move"}

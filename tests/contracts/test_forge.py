@@ -1,6 +1,5 @@
 """Runs the Solidity tests with forge, and checks that they detect planted bugs."""
 
-import json
 from pathlib import Path
 
 import click
@@ -29,63 +28,6 @@ def test_forge_tests_pass_and_the_gas_snapshots_match() -> None:
     assert sum(counts.attempts) > 0
     assert counts.settled > 0
     assert counts.taken == (0,) * len(adversary.THEFTS)
-
-
-OPEN_PROMISES = {
-    "test_owners_have_14_days_against_guardian_and_quorum": "a freeze lifts the daily limit",
-    "test_a_move_does_not_make_a_fresh_batch_payable": "a move lifts the ten minutes",
-    "test_the_guardian_cannot_revive_a_cancelled_move": "the signatures of a move can be reused",
-    "test_stolen_withdrawals_are_harmless_for_less_gas_than_they_cost": "each needs its own return",
-}
-"""The tests of contracts/test/v2/Promises.t.sol, and why version 2 fails them."""
-
-
-@pytest.fixture(scope="module")
-def promises() -> dict[str, tuple[str, str | None]]:
-    """Return the status of each test in Promises.t.sol, and the reason of its failure."""
-    toolchain.install()
-    selection = ["--match-contract", "PromisesTest"]
-    settings = {"FOUNDRY_NO_MATCH_CONTRACT": "^$"}
-    output = toolchain.forge(["test", *selection, "--json"], settings=settings).stdout
-    (suite,) = json.loads(output[output.index("{") :]).values()
-    results = suite["test_results"].items()
-    return {name.removesuffix("()"): (one["status"], one["reason"]) for name, one in results}
-
-
-@needs_node
-@pytest.mark.slow
-def test_forge_tests_of_known_vault_defects_fail_only_at_their_assertions(
-    promises: dict[str, tuple[str, str | None]],
-) -> None:
-    assert promises.keys() == OPEN_PROMISES.keys()
-    for _, reason in promises.values():
-        assert reason is None or reason.startswith(("NotSo(", "NotEqual("))
-
-
-@needs_node
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(
-            name,
-            marks=pytest.mark.xfail(
-                raises=AssertionError, reason=f"only version 3 of the vault passes: in 2, {cause}"
-            ),
-        )
-        for name, cause in OPEN_PROMISES.items()
-    ],
-)
-def test_version_2_keeps_the_promise(
-    promises: dict[str, tuple[str, str | None]], name: str
-) -> None:
-    assert promises[name] == ("Success", None)
-
-
-def test_version_3_is_tested_for_each_promise_that_version_2_breaks() -> None:
-    source = (toolchain.FOLDER / "test/v3/PromisesV3.t.sol").read_text()
-
-    assert [name for name in OPEN_PROMISES if f"function {name}()" not in source] == []
 
 
 @pytest.mark.slow

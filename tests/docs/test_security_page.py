@@ -29,5 +29,5 @@ def test_every_test_named_in_the_security_page_exists(pages: list[str]) -> None:
         )
     }
 
-    assert len(named) > 20
+    assert len(named) > 10
     assert named - written == set()

@@ -7,7 +7,7 @@ import {Vault} from "../../src/Vault.sol";
 import {DailyLimitV3} from "../../src/v3/DailyLimitV3.sol";
 import {VaultStateV3} from "../../src/v3/VaultStateV3.sol";
 import {WithdrawalsV3} from "../../src/v3/WithdrawalsV3.sol";
-import {Sequencer} from "../v2/Arbitrum.t.sol";
+import {Sequencer} from "../Sequencer.sol";
 import {FixtureV3} from "./FixtureV3.sol";
 
 contract WithdrawalsV3Test is FixtureV3 {
