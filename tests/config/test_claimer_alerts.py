@@ -33,7 +33,7 @@ def venue(tmp_path: Path) -> Iterator[Venue]:
     """Return a running exchange with a claimer, whose withdrawals are payable at once."""
     data = tmp_path / "cluster"
     try:
-        yield Venue(data, "--claimer", "--vault-version", "3", "--withdrawal-delay", "0")
+        yield Venue(data, "--claimer", "--withdrawal-delay", "0")
     finally:
         if data.exists():
             stop_all(Terminal(data).deployment)

@@ -70,7 +70,7 @@ def test_invalid_signers_or_threshold_are_refused_before_deployment(
 
 
 @pytest.mark.parametrize("version", [1, 2, 3])
-def test_old_version_on_a_public_chain_gets_a_warning(
+def test_old_version_is_not_deployed_and_its_check_on_a_public_chain_warns(
     development: Development, version: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(deploy, "DEVELOPMENT_CHAINS", frozenset())
@@ -82,6 +82,12 @@ def test_old_version_on_a_public_chain_gets_a_warning(
     words += [f"--vault-version={version}", *(f"--signer={one}" for one in terms.signers)]
 
     result = CliRunner().invoke(app, words)
+    if version < 3:
+        assert (result.exit_code, "no longer deployed" in result.stderr) == (2, True)
+        old_terms = terms._replace(version=version, least_amount=10**6, least_cap=10_000 * 10**6)
+        old = deploy_vault(development.web3, development.accounts[0], old_terms)
+        words += ["--check", old.address, f"--block={old.block}", f"--threshold={terms.threshold}"]
+        result = CliRunner().invoke(app, words)
 
     assert result.exit_code == 0, result.output
     for text in (result.stderr, result.stdout):
@@ -129,7 +135,7 @@ def test_version_3_takes_its_withdrawal_delay_at_deployment(development: Develop
 
 @pytest.mark.parametrize(
     ("version", "delay", "reason"),
-    [(2, 20, "needs --vault-version 3"), (3, 599, "ten minutes or more"), (3, 10**6, "seven days")],
+    [(2, 20, "needs version 3"), (3, 599, "ten minutes or more"), (3, 10**6, "seven days")],
 )
 def test_withdrawal_delay_that_the_vault_cannot_have_is_refused(
     development: Development, monkeypatch: pytest.MonkeyPatch, version: int, delay: int, reason: str
@@ -141,19 +147,11 @@ def test_withdrawal_delay_that_the_vault_cannot_have_is_refused(
         deploy_vault(development.web3, development.accounts[0], terms)
 
 
-def test_released_functions_deploy_through_a_provider_without_batches(
-    development: Development, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    web3, payer = development.web3, development.accounts[0]
-    monkeypatch.setattr(web3.provider, "make_batch_request", None)
-    released: Any = deploy
-    terms = development.terms._replace(usdc=released.usdc_of(web3, payer, None), version=3)
+def test_vault_without_a_guardian_is_refused(development: Development) -> None:
+    terms = development.terms._replace(guardian=deploy.address("0x" + 40 * "0"))
 
-    vault = released.deploy_vault(web3, payer, terms)
-
-    assert all(one.holds for one in deploy.compare(web3, vault, terms))
     with pytest.raises(deploy.DeploymentRefusedError, match="BadGuardian"):
-        released.deploy_vault(web3, payer, terms._replace(guardian=deploy.address("0x" + 40 * "0")))
+        deploy_vault(development.web3, development.accounts[0], terms)
 
 
 def test_payer_without_ether_learns_what_the_deployment_costs(development: Development) -> None:

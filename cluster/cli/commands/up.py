@@ -45,9 +45,12 @@ from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.config import profile_names
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.groups import NEWEST_RULES
 
 _LOOK_EVERY_SECONDS = 0.25
+
+_OLDEST_NEW_RULES = 8
+"""Older rules have known faults: under rules 5 to 7, a trader can freeze the vault."""
 
 
 @click.command("up", short_help="start a cluster on this machine")
@@ -75,7 +78,7 @@ _LOOK_EVERY_SECONDS = 0.25
 )
 @click.option(
     "--rules",
-    type=click.IntRange(RULES_VERSION, NEWEST_RULES),
+    type=click.IntRange(_OLDEST_NEW_RULES, NEWEST_RULES),
     default=NEWEST_RULES,
     show_default=True,
     help="Trading rules of a new cluster. `quorumbook upgrade` switches to the newest.",
@@ -109,14 +112,9 @@ _LOOK_EVERY_SECONDS = 0.25
     "pays its gas.",
 )
 @click.option(
-    "--vault-version",
-    type=click.IntRange(1, 3),
-    help="With a development chain: version of a new vault.  [default: that of --rules, at most 3]",
-)
-@click.option(
     "--withdrawal-delay",
     type=Seconds(0, 3 * 86_400),
-    help="With a development chain and version 3: time until a withdrawal can be claimed, in "
+    help="With a development chain: time until a withdrawal can be claimed, in "
     "seconds or like 1h.  [default: 600]",
 )
 @deposits_option
@@ -198,7 +196,6 @@ def command(  # noqa: PLR0913 - each option is an argument
     chain: str,
     vault: str,
     signers: tuple[str, ...],
-    vault_version: int | None,
     withdrawal_delay: int | None,
     deposits: str | None = None,
     launch_limits: bool = False,
@@ -221,7 +218,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     plan = Plan(int(nodes), base_port, profile, client_tls=client_tls, rules=rules, limits=limits)
     chain = chain if _is_given("chain") else ""
     settlement = SettlementOptions(
-        chain, vault, signers, vault_version or 0, withdrawal_delay, deposits or ""
+        chain, vault, signers, withdrawal_delay=withdrawal_delay, deposits=deposits or ""
     )
     with failures_explained():
         end_on_sigterm()

@@ -9,10 +9,7 @@ from quorumbook.cluster.operations.deploy.programs import CLAIMER, PAYER, RECORD
 from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
 from quorumbook.cluster.runtime.local.deployment import Plan
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.roles import RULES
 from quorumbook.cluster.services.settlement.bound_vault import DEVELOPMENT
-from quorumbook.contracts.artefacts import DEFAULT_VERSION
-from quorumbook.node.domain.signing import SIGNING_RULES
 
 
 class ContradictionError(DeploymentError):
@@ -75,13 +72,11 @@ class Description:
         return {program for program, is_asked in asked.items() if is_asked}
 
     def _check_kind(self) -> None:
-        version = self.settlement.version
         others = {
             "--play": self.play is not None and self.kind is not Kind.PLAY,
             "--protect": self.protect and self.kind is not Kind.REAL,
             "--signed-commands": self.signed_commands and self.kind is not Kind.REAL,
             "--vault": bool(self.settlement.vault) and self.kind is not Kind.REAL,
-            f"--vault-version {version}": 0 < version < DEFAULT_VERSION,
         }
         for option, is_given in others.items():
             if self.kind and is_given:
@@ -89,7 +84,7 @@ class Description:
 
 
 def _check_combination(whole: Description) -> None:
-    vault, rules = whole.settlement, whole.plan.rules
+    vault = whole.settlement
     has_chain = vault.chain != NONE or vault.vault or vault.signers
     kind = whole.kind and f"--kind {whole.kind}"
     if whole.play is not None and (has_chain or whole.claimer or whole.protect):
@@ -100,12 +95,9 @@ def _check_combination(whole: Description) -> None:
     if vault.deposits == "fast" and not whole.backups:
         raise ContradictionError("--deposits fast needs --backups, to undo a removed deposit")
     option = kind or ("--signed-commands" if whole.signed_commands else "--protect")
-    least = SIGNING_RULES if whole.signed_commands else RULES
     if whole.protect and vault.chain == NONE:
         raise ContradictionError(
             f"{option} needs --vault"
             if whole.plan.hosts
             else f"{option} needs a vault: leave `--chain none` out"
         )
-    if whole.protect and rules < least:
-        raise ContradictionError(f"{option} needs --rules {least} or newer")

@@ -83,7 +83,7 @@ class SettlementOptions(NamedTuple):
     signers: tuple[str, ...] = ()
     """Where the replicas' keys are, by node: each signs, and pays for gas."""
     version: int = 0
-    """Of a vault that is deployed here; 0 for the default of the cluster's rules."""
+    """Of a vault that is deployed here; 0 for that of the cluster's rules. Only tests choose."""
     withdrawal_delay: int | None = None
     """Of a vault of version 3 that is deployed here, in seconds."""
     deposits: str = ""
@@ -266,8 +266,8 @@ def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
     """Raise DeploymentError for an option of a new vault that would have no effect."""
     if kind is None and (wish.version or wish.withdrawal_delay is not None):
         raise DeploymentError(
-            "--vault-version and --withdrawal-delay need --chain dev or anvil. On another chain, "
-            "they are options of `quorumbook settlement deploy`"
+            "--withdrawal-delay needs --chain dev or anvil. On another chain, "
+            "it is an option of `quorumbook settlement deploy`"
         )
     if wish.deposits and (kind or wish.chain == NONE):
         raise DeploymentError(
@@ -275,7 +275,7 @@ def _check_deployment(wish: SettlementOptions, kind: str | None) -> None:
             "chain, deposits always take seconds"
         )
     if wish.withdrawal_delay is not None and wish.version and not _sets_delay(wish.version):
-        raise DeploymentError("--withdrawal-delay needs --vault-version 3")
+        raise DeploymentError("--withdrawal-delay needs version 3 of the vault")
 
 
 def _sets_delay(version: int) -> bool:

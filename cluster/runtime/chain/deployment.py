@@ -76,7 +76,7 @@ def deploy_vault(
     elif delay != WITHDRAWAL_DELAY_S:
         raise DeploymentRefusedError(
             f"version {version} always delays withdrawals by ten minutes: "
-            "another delay needs --vault-version 3"
+            "another delay needs version 3"
         )
     return create(web3, payer, deploy.creation_code(web3, code.artefact, *arguments))
 

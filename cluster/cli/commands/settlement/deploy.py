@@ -225,17 +225,15 @@ def signer(*, socket: Path, where: str, record: Path, as_json: bool) -> None:
 @click.option(
     "--vault-version",
     type=click.IntRange(1, 3),
-    help=f"Version of the contract: by default {DEFAULT_VERSION}, or with --check the one that is "
-    "found. Versions 1 and 2 have known security flaws. Version 3 keeps up with matching only "
-    "under trading rules 3.",
+    help="With --check: the version that the contract must have. By default, any is accepted.",
 )
 @click.option(
     "--withdrawal-delay",
     type=Seconds(),
     default=600,
     show_default=True,
-    help="Seconds that a withdrawal waits, so that the guardian can stop a theft. Only version 3 "
-    "takes another value, and less than 600 only on a development chain.",
+    help="Seconds that a withdrawal waits, so that the guardian can stop a theft. "
+    "Less than 600 is only for a development chain.",
 )
 @click.option(
     "--explorer",
@@ -276,6 +274,11 @@ def deploy(  # noqa: PLR0913 - each option is an argument
     from quorumbook.cluster.services.settlement.signers.signers import SignerError
     from quorumbook.contracts import deploy as deployment
 
+    if not existing and vault_version not in {None, DEFAULT_VERSION}:
+        raise click.UsageError(
+            f"version {vault_version} of the vault has known security flaws, and is no longer "
+            "deployed: leave --vault-version out"
+        )
     with (
         failures_explained(SignerError, *deployment.FAILURES),
         deployment.connect(rpc, needs_two=True) as chain,

@@ -13,6 +13,7 @@ import pytest
 
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.operations.deploy.upgrading import Upgrade
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import signal_node, stop_nodes
 from quorumbook.cluster.runtime.local.programs import Program, running_program
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -52,8 +53,8 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
     folder = tmp_path_factory.mktemp("upgrade")
     cluster = Old(folder / "data", install(folder / "old"))
     try:
-        port = str(free_base_port())
-        cluster.run("up", "--detach", "--history", "--rules", "1", "--base-port", port)
+        create_deployment(cluster.data, Plan(3, free_base_port(), "default", rules=1))
+        cluster.run("up", "--detach", "--history")
         cluster("account", "create", "alice", "--deposit", "100")
         yield cluster
     finally:

@@ -5,8 +5,12 @@ import json
 import pytest
 
 from quorumbook import usdc
+from quorumbook.cluster.operations.deploy.description import Description
+from quorumbook.cluster.operations.deploy.settlement import SettlementOptions
+from quorumbook.cluster.operations.deploy.starting import start_exchange
 from quorumbook.cluster.runtime.chain.vault_reader import open_vault
 from quorumbook.cluster.runtime.chain.wallet import deposit, pass_time
+from quorumbook.cluster.runtime.local.deployment import Plan
 from quorumbook.cluster.services.settlement.bound_vault import (
     await_settled,
     bound_vault,
@@ -31,7 +35,9 @@ pytestmark = pytest.mark.soak
 
 def restore_behind_the_vault(site: Site, version: int) -> tuple[int, bytes, int]:
     """Lose a trade. Return the vault's last batch, and Alice's address and cash after it."""
-    site.open("--vault-version", str(version))
+    plan, vault = Plan(3, int(site.port), "default"), SettlementOptions("dev", version=version)
+    start_exchange(site.terminal.data, Description(plan, settlement=vault))
+    site.open()
     old = site.terminal
     old("backup", "run", "1", site.store, "--once", "--no-database")
     place(old, "alice", "yes", "0.6")

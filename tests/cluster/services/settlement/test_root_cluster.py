@@ -93,17 +93,8 @@ def test_money_goes_from_deposit_to_claim_although_settlers_lose_their_files(qb:
     assert reconcile(qb) == []
 
 
-@pytest.mark.parametrize(
-    ("options", "message"),
-    [
-        (("--vault-version", "3"), "need --chain dev"),
-        (
-            ("--chain", "dev", "--vault-version", "2", "--withdrawal-delay", "5"),
-            "--vault-version 3",
-        ),
-    ],
-)
-def test_option_of_a_new_vault_that_has_no_effect_is_refused(
-    qb: Terminal, options: tuple[str, ...], message: str
-) -> None:
-    assert message in qb("up", *options, "--base-port", str(free_base_port()), "--detach", code=1)
+def test_option_of_a_new_vault_that_has_no_effect_is_refused(qb: Terminal) -> None:
+    options = ("--withdrawal-delay", "5")
+    assert "needs --chain dev" in qb(
+        "up", *options, "--base-port", str(free_base_port()), "--detach", code=1
+    )

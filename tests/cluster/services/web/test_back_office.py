@@ -47,7 +47,7 @@ def test_operator_lists_and_ends_logins_and_keys_by_address(venue: Venue) -> Non
 
 @pytest.mark.slow
 def test_withdrawal_arrives_by_itself_and_support_sees_all_money(tmp_path: Path) -> None:
-    options = ("--claimer", "--vault-version", "3", "--withdrawal-delay", "0")
+    options = ("--claimer", "--withdrawal-delay", "0")
     try:
         venue = Venue(tmp_path / "cluster", *options)
         wallet, alice = venue.wallet(), Browser(venue.url)

@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client
+from quorumbook.cluster.demo.load.demonstration import free_base_port
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS, TIMEOUT_MS
 from tests.cluster.services.web.conftest import Venue
@@ -42,7 +44,8 @@ def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
 
 @pytest.fixture
 def older(tmp_path: Path) -> Iterator[Venue]:
-    yield from launched(tmp_path / "cluster", "--rules", "6")
+    create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev", rules=6))
+    yield from launched(tmp_path / "cluster", "--chain", "dev")
 
 
 def place(bot: Browser, market: int, count: int, **terms: Any) -> int:
