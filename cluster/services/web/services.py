@@ -168,7 +168,7 @@ class Services:
         )
         self.history_lag: Final = HistoryLag(self.past, self.exchange, self.markets, self.feed_of)
         self.retries: Final = Retries(self.store, self.exchange, self.account_feeds)
-        self.heartbeats: Final = Heartbeats(self.store, self.exchange, self.shares, self.commands)
+        self.heartbeats: Final = Heartbeats(self.exchange, self.shares, self.commands)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
         self.admission: Final = Admission(settings, self.store, client.queries)
         self.chain: Final = Chain(settings.chain) if settings.chain else None

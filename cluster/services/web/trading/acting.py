@@ -32,6 +32,7 @@ from quorumbook.cluster.services.web.http.problems import (
     explain,
     problem_of,
 )
+from quorumbook.cluster.services.web.trading.heartbeat_orders import require_deadline
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.services.web.views.meaning import Order
 from quorumbook.cluster.services.web.views.order_views import SIDES, Side
@@ -85,7 +86,7 @@ async def act(
                 await services.vault_condition.refresh()
             services.vault_condition.require_not_frozen()
         if call.needs_deadline:
-            await services.heartbeats.require_deadline(call.caller.key, call.account)
+            await require_deadline(call)
             had_deadline = True
         if (turn or call.unsent) and not exchange.client.session.has_room:
             await exchange.wait_for_room()
@@ -108,7 +109,7 @@ async def act(
         note_wait(Stage.NODES, began_ns)
         if had_deadline:  # It may have passed before the order ran.
             with suppress(ClientError):
-                await services.heartbeats.require_deadline(call.caller.key, call.account)
+                await require_deadline(call)
 
 
 def _also_after(seconds: float, work: Callable[[], None]) -> Callable[[], None]:

@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from quorumbook.client import RejectedError
-from quorumbook.cluster.runtime.catalogue.store import now_ms
-from quorumbook.cluster.services.web.heartbeats import FIRST_RULES, expiry_after
+from quorumbook.cluster.services.web.heartbeats import FIRST_RULES
 from quorumbook.cluster.services.web.http.problems import Problem, invalid, problem_of
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
-from quorumbook.cluster.services.web.views.order_tags import NEVER, renewable_expiry
+from quorumbook.cluster.services.web.views.order_tags import endless_expiry
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 
@@ -28,10 +27,15 @@ def under_heartbeats(call: Call, order: OrderTerms) -> OrderTerms:
     if order.expiry_ns or force not in {TimeInForce.GTC, TimeInForce.POST_ONLY}:
         raise invalid("heartbeat", "heartbeats are for gtc and post_only orders without expires_at")
     force = TimeInForce.GTD if force is TimeInForce.GTC else force
-    key, services = _key(call), call.services
-    call.needs_deadline = services.heartbeats.has_deadlines(services.owners.rules_version)
-    expiry_ns = renewable_expiry(key, NEVER) if call.needs_deadline else expiry_after(key, now_ms())
+    expiry_ns = endless_expiry(_key(call))
+    call.needs_deadline = True
     return msgspec.structs.replace(order, time_in_force=force, expiry_ns=expiry_ns)
+
+
+async def require_deadline(call: Call) -> None:
+    """Call `Heartbeats.require_deadline` for the caller's key. Raises ClientError, Problem."""
+    await require_rules(call, FIRST_RULES, "heartbeats")
+    await call.services.heartbeats.require_deadline(call.caller.key, call.account)
 
 
 async def take_heartbeat(call: Call) -> bool:

@@ -31,25 +31,15 @@ def signed_expiry(key: str, seconds: int) -> int:
     return seconds * NANOSECONDS_PER_SECOND + tag_of(key)
 
 
-def renewable_expiry(key: str, seconds: int) -> int:
-    """Return an expiry for a key's order that has no expiration."""
-    return signed_expiry(key, seconds) + _NO_EXPIRATION
+def endless_expiry(key: str) -> int:
+    """Return the expiry of a key's order that has no expiration."""
+    return signed_expiry(key, NEVER) + _NO_EXPIRATION
 
 
-def is_renewable(key: str, expiry_ns: int) -> bool:
-    """Return whether an order is this key's, and has no expiration."""
-    return expiry_ns % NANOSECONDS_PER_SECOND == tag_of(key) + _NO_EXPIRATION
-
-
-def is_of_key(key: str, expiry_ns: int) -> bool:
-    """Return whether an order is this key's."""
-    return expiry_ns % NANOSECONDS_PER_SECOND == tag_of(key) or is_renewable(key, expiry_ns)
-
-
-def shown_expiry(expiry_ns: int, key: str = "") -> int:
-    """Return an order's expiry; 0 if it has none, or one that the heartbeats of `key` renew."""
+def shown_expiry(expiry_ns: int) -> int:
+    """Return an order's expiry; 0 if it has one only to carry a tag."""
     is_never = expiry_ns // NANOSECONDS_PER_SECOND == NEVER and expiry_ns % 1_000_000
-    return 0 if is_never or (key and is_renewable(key, expiry_ns)) else expiry_ns
+    return 0 if is_never else expiry_ns
 
 
 def as_signed(record: OrderRecord) -> OrderRecord:

@@ -2,15 +2,12 @@
 
 import json
 import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 
-from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS
-from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.waiting import wait_until
@@ -45,17 +42,6 @@ def place_until(program: Program, token: str, seconds: int) -> str:
     """Place an order with an expiration, and return its ID."""
     order = program.order(token, 30, 5, expiration=int(time.time()) + seconds)
     return str(program("POST", "/order", order | {"orderType": "GTD"}).json["orderID"])
-
-
-@contextmanager
-def halted(venue: Venue, market: int) -> Iterator[None]:
-    """Halt a market for a while."""
-    with SyncClient(lambda: Client.local(venue.terminal.data)) as operator:
-        operator.admin.pause(PauseScope.MARKET, PauseLevel.HALTED, market)
-        try:
-            yield
-        finally:
-            operator.admin.pause(PauseScope.MARKET, PauseLevel.NONE, market)
 
 
 @pytest.mark.parametrize("name", ["venue", "protected_venue"])

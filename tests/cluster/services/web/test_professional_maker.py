@@ -1,4 +1,4 @@
-"""A maker's heartbeats, rates and streams with the limits of a launch, under rules 6 and 7."""
+"""A maker's heartbeats, rates and streams with the limits of a launch."""
 
 import asyncio
 import json
@@ -13,15 +13,8 @@ from quorumbook.client import Client
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS, TIMEOUT_MS
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
-from tests.cluster.services.web.test_polymarket_heartbeats import (
-    halted,
-    keep_beating,
-    open_ids,
-    place_until,
-)
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
@@ -55,48 +48,27 @@ def place(bot: Browser, market: int, count: int, **terms: Any) -> int:
     return sum(one["status"] == "accepted" for one in results)
 
 
-def test_failed_renewal_is_reported_and_rules_7_need_none(older: Venue) -> None:
-    bot, other = Program(older), older.open_market("Halted")
-    kept = {bot.place(tokens(bot, market)[0], 10, 10) for market in (older.market, other)}
-    with halted(older, other):
-        answer = bot("POST", "/heartbeats")
-    assert (answer.status, answer.json["code"]) == (400, "paused_halted")
-    assert "has not kept all your orders" in answer.json["error"]
-    # The renewal needs a full bucket, and another order has just emptied it.
-    older.terminal("config", "limit", "rate_cost_amend", "1000")
-    older.terminal("config", "limit", "rate_refill", "1")
-    kept.add(bot.place(tokens(bot, other)[0], 10, 10))
-    wait_until(lambda: bot("POST", "/heartbeats").status == 429)
+def test_heartbeats_are_refused_under_rules_6_and_work_after_the_switch(older: Venue) -> None:
+    bot = new_program(older.trader())
+    order = {
+        "market": older.market,
+        "side": "buy",
+        "outcome": "yes",
+        "price": "0.1",
+        "shares": "10",
+    }
+    for answer in (
+        bot("POST", "/v1/heartbeats"),
+        bot("POST", "/v1/orders", order | {"heartbeat": True}),
+        bot("POST", "/v1/orders/batch", {"orders": [order | {"heartbeat": True}] * 2}),
+    ):
+        assert (answer.status, answer.json["code"]) == (409, "rules_too_old")
+    assert Program(older)("POST", "/heartbeats").json["code"] == "rules_too_old"
+    assert not bot("GET", "/v1/orders").json["data"]
 
-    older.terminal("config", "limit", "rate_cost_amend", "5")
     older.terminal("config", "rules", "7")
-    wait_until(lambda: bot("POST", "/heartbeats").status == 200)
-    older.terminal("config", "limit", "rate_cost_amend", "1000")
-    end = time.monotonic() + EXPIRY_SECONDS + 2
-    keep_beating(bot, lambda: time.monotonic() > end)
-    assert open_ids(bot) == kept
-
-
-def test_under_rules_6_processes_share_heartbeats_and_cancel_after_a_halt(
-    older: Venue, tmp_path: Path
-) -> None:
-    bot, market = Program(older), older.open_market("Two processes")
-    token, owner = tokens(bot, market)[0], Browser(older.url)
-    owner.log_in(bot.wallet)
-    lasting = place_until(bot, token, 3_600)
-    second = OtherWeb(older.terminal.data, tmp_path)
-
-    def new_order_expires() -> bool:
-        order = str(int(bot.place(token, 40, 5), 16))
-        shown = owner("GET", f"/v1/orders/{order}").json
-        return shown["expires_at"] is not None
-
-    with second.running():
-        keep_beating(Program(older, bot.wallet, url=second.url), new_order_expires)
-    with halted(older, market):
-        time.sleep(TIMEOUT_MS / 1_000 + 3)
-        assert lasting in open_ids(bot)
-    wait_until(lambda: not open_ids(bot), 60)
+    wait_until(lambda: bot("POST", "/v1/heartbeats").status == 200)
+    assert place(bot, older.market, 2, heartbeat=True) == 2
 
 
 def test_exchange_ends_orders_whose_web_process_died_before_any_heartbeat(

@@ -110,7 +110,7 @@ def open_order(
     key: ServerKey, owner: Owner, one: OrderRecord, origin: Origin, names: Names = YES_AND_NO
 ) -> OrderView:
     """Return a resting order."""
-    expiry_ns = shown_expiry(one.expiry_ns, owner.api_key)
+    expiry_ns = shown_expiry(one.expiry_ns)
     token = token_of(one.intent, one.market)
     return OrderView(
         id=order_text(one.order_id),

@@ -36,7 +36,7 @@ from quorumbook.cluster.services.web.trading.placing import place_order
 from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError
 from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, read_amount
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
-from quorumbook.cluster.services.web.views.order_tags import signed_expiry
+from quorumbook.cluster.services.web.views.order_tags import endless_expiry, signed_expiry
 from quorumbook.cluster.services.web.views.order_views import Placed
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
@@ -269,7 +269,7 @@ def _tagged(call: Call, terms: OrderTerms) -> OrderTerms:
     if terms.expiry_ns:
         expiry_ns = signed_expiry(key, terms.expiry_ns // NANOSECONDS_PER_SECOND)
     else:
-        expiry_ns = call.services.heartbeats.expiry_for(key, call.services.owners.rules_version)
+        expiry_ns = endless_expiry(key)
     force = TimeInForce.GTD if force is TimeInForce.GTC else force
     return msgspec.structs.replace(terms, time_in_force=force, expiry_ns=expiry_ns)
 

@@ -37,7 +37,7 @@ from quorumbook.cluster.services.web.venue.order_states import read_states
 from quorumbook.cluster.services.web.views.account_events import OrderState
 from quorumbook.cluster.services.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.services.web.views.market_views import MS
-from quorumbook.cluster.services.web.views.order_tags import is_renewable, shown_expiry
+from quorumbook.cluster.services.web.views.order_tags import shown_expiry
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import CloseReason, TimeInForce
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -170,9 +170,6 @@ class UserChannel(AccountChannel):
                 order = order._replace(lots=order.lots - event.by, leaves=event.leaves)
             case private_events.OrderAmended() if event.order_id in orders:
                 order = orders[event.order_id]
-                is_same = (order.price, order.lots) == (event.price, event.lots)
-                if is_same and is_renewable(self.owner.api_key, order.expiry_ns):
-                    return None  # A heartbeat has renewed it.
                 order = order._replace(price=event.price, lots=event.lots, leaves=event.leaves)
             case _:
                 return None
@@ -198,7 +195,7 @@ class UserChannel(AccountChannel):
 
     def _order_message(self, event: Event, order_id: int, order: _Order, what: str) -> Json:
         token = token_of(order.intent, order.market)
-        expiry_ns = shown_expiry(order.expiry_ns, self.owner.api_key)
+        expiry_ns = shown_expiry(order.expiry_ns)
         status = "CANCELED" if what == "CANCELLATION" else "LIVE" if order.leaves else "MATCHED"
         return {
             "event_type": "order",
