@@ -33,7 +33,7 @@ from tests.support.namespaces.launching import (
 )
 from tests.support.namespaces.upgrading import (
     await_well,
-    launch_with_0_7,
+    launch_with_last_release,
     switch_rules,
     upgrade_all,
 )
@@ -65,7 +65,7 @@ def lose_and_restore(world: World) -> None:
 def test_first_operator_leaves_and_the_exchange_goes_on(tmp_path: Path) -> None:
     with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         team = world.team
-        launch_with_0_7(world)
+        launch_with_last_release(world)
         admit_traders(world)
         make_api_keys(world)
         trade(world)
