@@ -1,7 +1,7 @@
 """Checks what released versions promise: `python -m tests.released [PART...]`.
 
-Parts are `names`, `data`, `web`, `postgresql`, `exchange`, `kinds`, `programs`, `vault` and
-`rolling`. The exit code is 1 if a promise is broken.
+Parts are `names`, `data`, `web`, `postgresql`, `exchange`, `kinds`, `programs`, `vault`, `way_out`
+and `rolling`. The exit code is 1 if a promise is broken.
 `python -m tests.released.adding NAME` adds the files of a new release.
 """
 
@@ -16,7 +16,18 @@ from tests.released.installed import Installed
 from tests.released.release import Release, releases
 from tests.support.suites import is_expected_skip
 
-PARTS = ("names", "data", "web", "postgresql", "exchange", "kinds", "programs", "vault", "rolling")
+PARTS = (
+    "names",
+    "data",
+    "web",
+    "postgresql",
+    "exchange",
+    "kinds",
+    "programs",
+    "vault",
+    "way_out",
+    "rolling",
+)
 _OF_THE_NEWEST = ("names", "programs", "rolling")
 """Data must open for ever. Programs and running clusters must only survive one upgrade."""
 
