@@ -155,9 +155,8 @@ class Vault:
         """
         if not account:
             return None
-        # Nodes of version 0.3.0 and older answer with all accounts.
         found = vault_records.parse_vault_accounts(await self._all(messages.HOLDERS, account))
-        return next((one for one in found if one.account == account), None)
+        return next(iter(found), None)
 
     async def position_changes(self) -> list[vault_records.PositionChangeRecord]:
         """Return the net positions of the vault's accounts, and their changes since the batch."""
@@ -173,12 +172,7 @@ class Vault:
 
     async def confirmation(self) -> ConfirmationRecord:
         """Return how far the replicas have confirmed the history of the node that answers."""
-        try:
-            answer = await self._reader.ask(messages.CONFIRMATION, linearizable=False)
-        except QueryRefusedError as error:
-            if error.reason != refusals.SUBJECT_UNKNOWN:
-                raise
-            return parse_confirmation(bytes(messages.CONFIRMATION_SIZE))  # A released node.
+        answer = await self._reader.ask(messages.CONFIRMATION, linearizable=False)
         return parse_confirmation(answer.records)
 
     # Names of version 0.1.0.

@@ -45,7 +45,7 @@ def require_readable(data: Path) -> None:
 
         load_settings(file)
     statuses = poll_status(deployment).values()
-    rules = sorted(one.rules.current for one in statuses if one and one.rules)
+    rules = sorted(one.rules.current for one in statuses if one)
     # The median, so that one lying node cannot block an upgrade.
     if rules and (current := rules[len(rules) // 2]) > NEWEST_RULES:
         raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")

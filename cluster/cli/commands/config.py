@@ -139,10 +139,7 @@ def rules(version: int | None, *, data: Path) -> Result:
     """
     with failures_explained():
         statuses = poll_status(open_deployment(data))
-    newest = {
-        number: 0 if one is None else 1 if one.rules is None else one.rules.newest
-        for number, one in statuses.items()
-    }
+    newest = {number: 0 if one is None else one.rules.newest for number, one in statuses.items()}
     current = rules_in_force(statuses.values())
     if version is None:
         rows = [(number, supported or "no answer") for number, supported in newest.items()]

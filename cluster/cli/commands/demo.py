@@ -144,9 +144,9 @@ def command(
             "page": page and asdict(page),
         }
         lines = report_lines(story, page, details=details)
-        if traits := traits_of(story.leader_after):
-            place["kind"] = traits.as_dict()
-            tell(traits.line())
+        traits = traits_of(story.leader_after)
+        place["kind"] = traits.as_dict()
+        tell(traits.line())
         Result(story.as_dict() | place, *lines).show(as_json=as_json)
         held = all(claim.held for claim in story.claims())
         if not once:

@@ -105,7 +105,7 @@ def _findings(root: Path) -> Iterator[Finding]:
 def _safety_of_money(deployment: Deployment, statuses: list[NodeStatus]) -> Iterator[Finding]:
     """Yield what the users' money lacks. On a public chain, that is an error."""
     vault = bound_vault(deployment.root)
-    is_public = any(traits and traits.is_on_public_chain for traits in map(traits_of, statuses))
+    is_public = any(traits.is_on_public_chain for traits in map(traits_of, statuses))
     yield from check_protection(
         deployment,
         is_development=bool(vault and vault.usdc),

@@ -93,7 +93,7 @@ def _turns_of(deployment: Deployment, number: int) -> "Turns | None":
 
     for status in poll_status(deployment).values():
         if status and status.ready:
-            has_vault = status.venue.setup is not None and status.venue.setup.chain_id != 0
+            has_vault = status.venue.setup.chain_id != 0
             programs = ("node", "settler") if has_vault else ("node",)
             return Turns(deployment, None, [f"quorumbook-{one}@{number}" for one in programs])
     return None

@@ -87,7 +87,7 @@ def _of_nodes(deployment: Deployment) -> Iterator[str]:
     for number, status in poll_status(deployment).items():
         if status is None:
             yield f"node {number} does not answer"
-        elif status.rules is None or status.rules.newest < NEWEST_RULES:
+        elif status.rules.newest < NEWEST_RULES:
             yield f"node {number} runs an older release"
         elif status.recovering or status.progress.trouble or not status.leader:
             yield f"node {number} is not ready ({status.words})"

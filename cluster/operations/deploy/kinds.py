@@ -100,11 +100,9 @@ def require_development_chain(chain_id: int) -> None:
         )
 
 
-def traits_of(status: NodeStatus) -> Traits | None:
-    """Return what a node reports; None from version 0.4 or older."""
+def traits_of(status: NodeStatus) -> Traits:
+    """Return what a node reports."""
     setup = status.venue.setup
-    if setup is None:
-        return None
     is_marked = bool(currency_in(bytes.fromhex(setup.first_address)))
     return Traits(
         is_marked and not setup.chain_id,

@@ -79,7 +79,7 @@ def state_of(root: Path, name: str) -> ProgramState:
         return ProgramState(name, None, STOPPED)
     if kind is None:  # Of a later version.
         return ProgramState(name, process, UNKNOWN)
-    # Older recorders have no port, and a settler's settings need not name one.
+    # A recorder's options and a settler's settings need not name a port.
     is_working = kind in {RECORDER, SETTLER} and tcp_ports(process)[1]
     address = next(iter(listening_addresses(process)), None)
     if (

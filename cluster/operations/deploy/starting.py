@@ -189,7 +189,7 @@ def _start(
 def _require_kind(kind: Kind | None, leader: NodeStatus) -> None:
     """Raise DeploymentError if an exchange can never have the kind that is asked for."""
     traits = traits_of(leader)
-    if kind is None or traits is None:
+    if kind is None:
         return
     if traits.nearest not in {kind, Kind.TRIAL} or (kind is Kind.REAL and traits.has_old_vault):
         raise DeploymentError(

@@ -233,7 +233,7 @@ class Upgrade:
 
     def _newest_rules(self, number: int) -> int:
         status = poll_status(self._deployment)[number]
-        return status.rules.newest if status and status.rules else _FIRST_RULES
+        return status.rules.newest if status else _FIRST_RULES
 
     def _running(self, number: int) -> Running | None:
         try:

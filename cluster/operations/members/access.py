@@ -32,7 +32,6 @@ _T = TypeVar("_T")
 _FEWEST_NODES: Final = 3
 _SIGNATURE_LASTS_NS: Final = 300 * 10**9
 _EXPLAINED: Final[dict[int, str]] = {
-    refusals.SUBJECT_UNKNOWN: "the nodes run a version without member changes: upgrade them first",
     refusals.NOT_PERMITTED: "this needs an operator's key that is not stopped",
 }
 _REASONS: Final = {
@@ -112,12 +111,11 @@ class MemberAccess:
             self._accepted.add(change.address.client)
 
         async def ask(reader: Reader) -> Report:
-            await reader.ask(messages.MEMBERS)  # An older node would close the connection.
             try:
                 answer = await reader.ask_with(
                     lambda request: encode_change(request, change, public, cluster_key)
                 )
-            except QueryRefusedError as error:  # Older nodes do not know the signed form.
+            except QueryRefusedError as error:  # Only some exchanges require a signature.
                 if cluster_key is None or not _lacks_signature(error):
                     raise
                 signed = self._sign(change)

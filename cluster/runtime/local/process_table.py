@@ -18,8 +18,6 @@ from typing import Final
 
 from quorumbook.config import Endpoint
 
-_NODES: Final = ("quorumbook.node", "node")
-"""Modules that run a node: today's, and that of version 0.1.0."""
 _PROCESSES: Final = Path("/proc")
 _LISTENING: Final = "0A"
 _CONNECTED: Final = "01"
@@ -200,7 +198,7 @@ def describe(process: int) -> str:
     words = [""]
     with suppress(OSError):
         words = (_PROCESSES / str(process) / "cmdline").read_text(errors="replace").split("\0")
-    if words[1:2] == ["-m"] and words[2] in _NODES and words[3] == "--config":
+    if words[1:4] == ["-m", "quorumbook.node", "--config"]:
         name = f"the node of {words[4]}"
     else:  # Its other arguments may be secrets.
         is_script = Path(words[0]).name.startswith("python") and not words[1].startswith("-")

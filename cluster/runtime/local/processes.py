@@ -250,7 +250,7 @@ def spawn_node(
     command = [
         program.python,
         "-m",
-        program.module("node"),
+        "quorumbook.node",
         "--config",
         str(deployment.config_file(number)),
     ]

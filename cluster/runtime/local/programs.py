@@ -33,8 +33,6 @@ class Program(msgspec.Struct, frozen=True):
 
     python: str
     """The interpreter of its virtual environment."""
-    package: str = _PACKAGE
-    """The package with its modules; "" for version 0.1.0, where they are at the top."""
     path: str = ""
     """PYTHONPATH."""
 
@@ -45,16 +43,12 @@ class Program(msgspec.Struct, frozen=True):
         folder = Path(__file__).resolve().parents[3]
         if sys.path and not sys.flags.safe_path and Path(sys.path[0]).resolve() == folder:
             path = _joined(str(folder), path)  # `python -m quorumbook.cluster` in a checkout.
-        return Program(sys.executable, _PACKAGE, path)
+        return Program(sys.executable, path)
 
     @property
     def place(self) -> str:
         """Return the folder of the virtual environment, as people know it."""
         return str(Path(self.python).parent.parent)
-
-    def module(self, name: str) -> str:
-        """Return the full name of one of its modules."""
-        return f"{self.package}.{name}" if self.package else name
 
     def variables(self) -> dict[str, str]:
         """Return the environment for its processes.
@@ -124,12 +118,11 @@ def _program(words: list[str], folder: str, variables: dict[str, str]) -> Progra
     if "/" not in python:
         python = shutil.which(python, path=variables.get("PATH")) or python
     start = words[1:4]  # -m quorumbook.node, perhaps with -P before it, or -c and a program.
-    package = _PACKAGE if f"{_PACKAGE}." in " ".join(start) else ""
     path = variables.get(_PATH, "")
     is_safe = "-P" in start or variables.get(_SAFE_PATH)
-    if not is_safe and (Path(folder) / (package or "node")).is_dir():
+    if not is_safe and (Path(folder) / _PACKAGE).is_dir():
         path = _joined(folder, path)  # Python looks there first.
-    return Program(os.path.normpath(Path(folder) / python), package, path)
+    return Program(os.path.normpath(Path(folder) / python), path)
 
 
 def _joined(first: str, path: str) -> str:

@@ -26,7 +26,7 @@ class Checkpoint(msgspec.Struct, frozen=True):
     state_digest: str
     ledger_digest: str
     interval_bytes: int = 0
-    """The bytes of log between two checkpoints; 0 from nodes up to 0.5.0."""
+    """The bytes of log between two checkpoints."""
 
 
 class Setup(msgspec.Struct, frozen=True):
@@ -49,7 +49,7 @@ class Venue(msgspec.Struct, frozen=True):
     open_orders: int
     commands_applied: int
     rejections: dict[str, int]
-    setup: Setup | None = None
+    setup: Setup
     restrictions: tuple[str, ...] = ()
     """The kill switch and the pause that hold for the whole exchange."""
 
@@ -89,7 +89,7 @@ class Confirmation(msgspec.Struct, frozen=True):
 
 
 class Progress(msgspec.Struct, frozen=True):
-    """Why a node does not do its work; "" if it does, and from nodes up to 0.6.0."""
+    """Why a node does not do its work; "" if it does."""
 
     trouble: str = ""
 
@@ -110,9 +110,8 @@ class NodeStatus(msgspec.Struct, frozen=True):
     build: Build
     checkpoint: Checkpoint
     venue: Venue
+    rules: Rules
     recovering: bool = False
-    rules: Rules | None = None
-    """None from version 0.1.0, which knows only rules 1."""
     members: Members = Members()
     confirmation: Confirmation = msgspec.field(default_factory=Confirmation)
     progress: Progress = Progress()

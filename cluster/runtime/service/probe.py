@@ -24,8 +24,6 @@ def ask_health(address: Endpoint, path: str = "/readyz") -> str:
     except OSError:
         return NO_ANSWER
     text = answer.content.decode(errors="replace").strip()
-    if text.startswith("# HELP"):  # Older settlers answer every path with their metrics.
-        return UNKNOWN
     try:  # A web process lists its checks, and is ready while some of them fail.
         said = orjson.loads(text)
         if failed := ", ".join(name for name, is_ok in said["checks"].items() if not is_ok):

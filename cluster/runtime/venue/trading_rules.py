@@ -15,7 +15,7 @@ _CONNECT_SECONDS: Final = 10.0
 
 def rules_in_force(statuses: Iterable[NodeStatus | None]) -> int:
     """Return the newest rules that a node has switched to."""
-    known = (status.rules.current for status in statuses if status and status.rules)
+    known = (status.rules.current for status in statuses if status)
     return max(known, default=RULES_VERSION)
 
 

@@ -105,12 +105,8 @@ async def check_answer(
         issued = int(datetime.fromisoformat(found["issued"]).timestamp())
     except ValueError as error:
         raise wrong from error
-    # During an upgrade, a process of an earlier version may have written the default name.
-    own, earlier = (
-        make_challenge(key, address, found["uri"], chain_id, random, issued, site=name)
-        for name in (site, DEFAULT_NAME)
-    )
-    if message not in (own.message, earlier.message):
+    own = make_challenge(key, address, found["uri"], chain_id, random, issued, site=site)
+    if message != own.message:
         raise wrong
     if time.time() > own.expires_at:
         raise Problem(401, "challenge_expired", "the message has expired: ask for a new one")

@@ -4,7 +4,6 @@ What cannot be seen is a finding too: silence must not look like health.
 """
 
 import asyncio
-import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from http import HTTPStatus
@@ -19,7 +18,6 @@ from quorumbook.config.outgoing.blocking import fetch_internal
 UNPOSTED_MINUTES: Final = 10
 _SECONDS: Final = 2.0
 _TEXT_MAX: Final = 200
-_RAISED: Final = re.compile(r'^quorumbook_settler_alarm\{.*alarm="(\w+)".*\} 1', re.MULTILINE)
 
 
 class AlertView(msgspec.Struct, frozen=True):
@@ -83,6 +81,4 @@ def _trouble(settler: Endpoint) -> str | None:
     text = answer.content.decode(errors="replace").strip()
     if answer.status == HTTPStatus.SERVICE_UNAVAILABLE and text != NO_CHAIN_YET:
         return text[:_TEXT_MAX] or None
-    if "\nquorumbook_settler_alarm{" in text:  # Older settlers answer every path with metrics.
-        return ", ".join(_RAISED.findall(text))
     return "" if (answer.status, text) == (HTTPStatus.OK, "ok") else None

@@ -9,12 +9,9 @@ from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable
 from typing import Final
 
-from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.queries import Queries
-from quorumbook.client.record_types.life_records import TermsRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.node.domain.terms import MarketState
-from quorumbook.node.protocol import refusals
 
 SETTLED_STATES: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
 UNUSED_SECONDS: Final = 30.0
@@ -108,7 +105,7 @@ class MarketLists:
         market = await self._queries.market(number, linearizable=False)
         if market is None or market.state not in SETTLED_STATES:
             return market, False
-        terms = await read_terms(self._queries, number)
+        terms = await self._queries.market_terms(number, linearizable=False)
         return market, terms is not None and terms.archived
 
     async def _read_events(self, numbers: set[int]) -> list[EventRecord]:
@@ -162,13 +159,3 @@ class MarketLists:
         for event in events:
             if all(one in self.archived for one in self.of_event[event]):
                 self.archived_events.add(event)
-
-
-async def read_terms(queries: Queries, market: int) -> TermsRecord | None:
-    """Return a market's terms; None also while a node of an older version answers."""
-    try:
-        return await queries.market_terms(market, linearizable=False)
-    except QueryRefusedError as error:
-        if error.reason != refusals.SUBJECT_UNKNOWN:
-            raise
-        return None

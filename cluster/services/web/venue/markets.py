@@ -21,7 +21,6 @@ from quorumbook.cluster.services.web.venue.closing_times import ClosingTimes
 from quorumbook.cluster.services.web.venue.market_lists import (
     UNUSED_SECONDS,
     MarketLists,
-    read_terms,
 )
 from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
@@ -248,7 +247,7 @@ class Markets:
             queries.rules(market, linearizable=False),
             queries.market_times(market, linearizable=False),
             queries.resolution(market, linearizable=False),
-            read_terms(queries, market),
+            queries.market_terms(market, linearizable=False),
             queries.taker_delay(market, linearizable=False),
         )
         if rules and rules.schedule and rules.schedule not in self.schedules:

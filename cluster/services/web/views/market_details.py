@@ -18,5 +18,4 @@ class Details(NamedTuple):
     times: TimesRecord | None
     resolution: ResolutionRecord | None
     terms: TermsRecord | None = None
-    """None while a node of an older version answers."""
     taker_delay_ns: int = 0

@@ -6,7 +6,14 @@ from typing import Final
 import pytest
 
 from quorumbook.cluster.operations.monitoring.signing_checks import Signing, check_signing
-from quorumbook.cluster.runtime.local.status import Build, Checkpoint, NodeStatus, Venue
+from quorumbook.cluster.runtime.local.status import (
+    Build,
+    Checkpoint,
+    NodeStatus,
+    Rules,
+    Setup,
+    Venue,
+)
 from quorumbook.node.confirmation.replica_keys import FILE, encode_replica_keys
 
 KEYS: Final = [bytes([number]) * 32 for number in range(1, 7)]
@@ -72,7 +79,8 @@ def test_replica_key_without_a_node_is_reported(tmp_path: Path) -> None:
 
 
 def test_node_that_has_missed_the_switch_is_an_error(root: Path) -> None:
-    parts = (Build("", ""), Checkpoint(0, "", ""), Venue(0, 0, 0, 0, 0, 0, {}))
+    venue = Venue(0, 0, 0, 0, 0, 0, {}, Setup(0, 0, False, False, ""))
+    parts = (Build("", ""), Checkpoint(0, "", ""), venue, Rules(8, 8, {}))
     status = NodeStatus("", 4, "follower", True, 1, 1, 9, 9, 9, "", *parts)
 
     (problem,) = problems(root, SIGNED._replace(statuses=[status]))

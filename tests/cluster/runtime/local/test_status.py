@@ -35,6 +35,7 @@ from quorumbook.node.telemetry.readings import (
     GatewayReading,
     RaftStatus,
     Readings,
+    RulesReading,
     VenueReading,
 )
 from tests.cluster.runtime.local.test_process_locks import holder_of
@@ -51,6 +52,7 @@ def readings(cluster_id: str, node: int) -> Readings:
         VenueReading(1, 2, 3, 4, 5, 600, {}),
         GatewayReading(1, 2, 300, 400, 0, {}),
         ConsensusReading(1, 9, 4096, 1, {}),
+        rules=RulesReading(8, 8, {}),
     )
 
 

@@ -17,19 +17,12 @@ from tests.support.web_server import Act, answers, sends, web_server
 
 pytestmark = pytest.mark.integration
 
-OLD_METRICS = b"""# HELP quorumbook_settler_alarm 1 while an alarm is up
-quorumbook_settler_alarm{alarm="frozen",cluster="ab"} 0.0
-quorumbook_settler_alarm{alarm="foreign_batch",cluster="ab"} %d.0
-"""
-
 
 @pytest.mark.parametrize(
     ("act", "name", "words"),
     [
         (answers(200, b"ok\n"), None, ""),
         (answers(503, b"foreign_batch\n"), "SettlerAlarm", "Alarm: foreign_batch, at 1 of 1"),
-        (answers(200, OLD_METRICS % 1), "SettlerAlarm", "Alarm: foreign_batch, at 1 of 1"),
-        (answers(200, OLD_METRICS % 0), None, ""),
         (answers(200, b"<html>another program"), "SettlerSilent", "alarms are unknown"),
         (answers(503, NO_CHAIN_YET.encode()), "SettlerSilent", "alarms are unknown"),
         (sends(b""), "SettlerSilent", "alarms are unknown"),

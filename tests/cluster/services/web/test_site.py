@@ -174,7 +174,7 @@ def test_up_does_not_replace_a_site_that_is_written_in_the_settings(tmp_path: Pa
         keep_site(write(tmp_path, f'{WEB}[site]\nname = "Acme"', "web.toml"), {})
 
 
-def test_login_names_the_site_and_accepts_the_text_of_released_versions(tmp_path: Path) -> None:
+def test_login_names_the_site_and_refuses_the_text_of_another(tmp_path: Path) -> None:
     key, wallet = read_server_key(tmp_path / "server.key"), Wallet(b"1" * 32)
     address = bytes.fromhex(wallet.address[2:])
     parts = key, address, "https://acme.example", 1, "0" * 16, int(time.time())
@@ -182,10 +182,12 @@ def test_login_names_the_site_and_accepts_the_text_of_released_versions(tmp_path
     def signer(text: str) -> bytes:
         return asyncio.run(check_answer(key, text, wallet.sign(text), 1, None, site="Acme")).address
 
-    own, released = make_challenge(*parts, site="Acme").message, make_challenge(*parts).message
+    own, unnamed = make_challenge(*parts, site="Acme").message, make_challenge(*parts).message
     assert "\nLog in to Acme. " in own
-    assert "\nLog in to Quorumbook. " in released
-    assert signer(own) == signer(released) == address
+    assert "\nLog in to Quorumbook. " in unnamed
+    assert signer(own) == address
+    with pytest.raises(Problem, match="or it is changed"):
+        signer(unnamed)
     with pytest.raises(Problem):
         signer(make_challenge(*parts, site="Other").message)
     for name in ("Börse", "A\nURI: x"):
