@@ -1,4 +1,4 @@
-"""An exchange that 0.7.0 has launched lives through a second year, under real systemd."""
+"""An exchange that the last release has launched lives through a second year under systemd."""
 
 from pathlib import Path
 

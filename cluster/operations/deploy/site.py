@@ -30,8 +30,6 @@ def read_site_files(file: Path) -> dict[str, bytes]:
         named = Path(values[setting])
         values[setting] = setting + named.suffix
         files[values[setting]] = named.read_bytes()
-    if not site.translations:  # Earlier versions refuse this key.
-        del values["translations"]
     return {**files, _FILE: f"{_HEAD}\n{tomlkit.dumps(values)}".encode()}
 
 

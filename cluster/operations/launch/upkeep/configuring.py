@@ -147,8 +147,6 @@ def update_web_file(path: Path, old: Mapping[str, Any], new: Mapping[str, Any]) 
         local = document.get(name, {})
         if isinstance(local, str):  # `site` may name a file.
             local = to_builtins(load_site(path.parent / local))
-            if not local["translations"]:  # Earlier versions refuse this key.
-                del local["translations"]
         document[name] = {key: local[key] for key in local if key not in old.get(name, {})} | table
     if document == read(path):
         return
