@@ -1,6 +1,5 @@
 """Creates a vault on a chain, and USDC on a development chain."""
 
-from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -21,7 +20,6 @@ from quorumbook.contracts.json_rpc import NodeError
 
 _WITHDRAWAL_DELAY_MAX_S: Final = 3 * 86_400
 _WORD: Final = 32
-Create = Callable[[Web3, LocalAccount, bytes], Deployed]
 """Sends a contract's creation code, and waits for the contract."""
 
 
@@ -37,9 +35,7 @@ def _create(web3: Web3, payer: LocalAccount, code: bytes) -> Deployed:
     return Deployed(deploy.address(receipt.contract), receipt.block)
 
 
-def usdc_of(
-    web3: Web3, payer: LocalAccount | None, named: str | None, create: Create = _create
-) -> ChecksumAddress:
+def usdc_of(web3: Web3, payer: LocalAccount | None, named: str | None) -> ChecksumAddress:
     """Return the USDC that was named, the chain's, or on a development chain one made new."""
     chain_id = web3.eth.chain_id
     if named is not None:
@@ -48,21 +44,19 @@ def usdc_of(
         return deploy.address(deploy.USDC[chain_id])
     if payer is None:
         raise DeploymentRefusedError("name the USDC that the vault should have with --usdc")
-    return deploy_usdc(web3, payer, create).address
+    return deploy_usdc(web3, payer).address
 
 
-def deploy_usdc(web3: Web3, payer: LocalAccount, create: Create = _create) -> Deployed:
+def deploy_usdc(web3: Web3, payer: LocalAccount) -> Deployed:
     """Deploy USDC that anybody may mint. Refuses any chain but a development one."""
     if web3.eth.chain_id not in deploy.DEVELOPMENT_CHAINS:
         raise DeploymentRefusedError(
             f"chain {web3.eth.chain_id} is not for development: name the USDC it has"
         )
-    return create(web3, payer, deploy.creation_code(web3, "MockUsdc"))
+    return _create(web3, payer, deploy.creation_code(web3, "MockUsdc"))
 
 
-def deploy_vault(
-    web3: Web3, payer: LocalAccount, terms: Terms, create: Create = _create
-) -> Deployed:
+def deploy_vault(web3: Web3, payer: LocalAccount, terms: Terms) -> Deployed:
     """Deploy a vault; `payer` pays the gas and has no part in it afterwards."""
     if list(terms.signers) != sorted(set(terms.signers), key=str.lower):
         raise DeploymentRefusedError("signers must be different and ascending")
@@ -78,7 +72,7 @@ def deploy_vault(
             f"version {version} always delays withdrawals by ten minutes: "
             "another delay needs version 3"
         )
-    return create(web3, payer, deploy.creation_code(web3, code.artefact, *arguments))
+    return _create(web3, payer, deploy.creation_code(web3, code.artefact, *arguments))
 
 
 def deploy_and_compare(
