@@ -70,7 +70,7 @@ def _mirror_of(file: str) -> str | None:
     if file.startswith(f"{_PAGE}/"):
         return "tests/architecture"  # The page's own tests run with npm, and in a browser.
     folders = PurePosixPath(file.removeprefix("tests/")).parent.parts
-    depth = {("cluster",): 3, ("node",): 2}.get(folders[:1], 1)
+    depth = {"cluster": 3, "node": 2}.get("".join(folders[:1]), 1)
     mirror = "/".join(("tests", *folders[:depth]))
     return mirror if len(folders) >= depth and (ROOT / mirror).is_dir() else None
 
