@@ -25,7 +25,7 @@ from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import VotesMissingError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+    from quorumbook.cluster.operations.launch.leading import Request
     from quorumbook.cluster.operations.launch.people import Operator
 
 
@@ -97,8 +97,7 @@ def command(  # noqa: PLR0913 - one for each option
 
     Example: quorumbook launch exchange.toml
     """
-    from quorumbook.cluster.operations.launch.leader.change_proposals import Request
-    from quorumbook.cluster.operations.launch.leading import lead, plan_of
+    from quorumbook.cluster.operations.launch.leading import Request, lead, plan_of
     from quorumbook.cluster.operations.machines.placement import checked_host
 
     if safe and replace is not None:
@@ -134,8 +133,8 @@ def _listed(values: Iterable[str]) -> list[str]:
 
 def _change(file: Path, operator: "Operator", request: "Request", done: list[str]) -> Result:
     """Lead a procedure of a running exchange, and then go on with what changes have left."""
+    from quorumbook.cluster.operations.launch import finishing
     from quorumbook.cluster.operations.launch.changes import unfinished
-    from quorumbook.cluster.operations.launch.leader import finishing
     from quorumbook.cluster.operations.launch.leading import lead_or_go_on
 
     with failures_explained():

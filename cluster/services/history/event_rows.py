@@ -9,13 +9,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
+from quorumbook.client.event_types.events import iterate_events
+from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.formats import events as formats
-from quorumbook.client.history.records import EntryType, OrderState
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS
+from quorumbook.client.history.records import EntryType, OrderState, PastLeg
 from quorumbook.client.names import text_of
 from quorumbook.cluster.services.history.accounting import Accounting, Event
-from quorumbook.cluster.services.history.parlay_rows import ParlayRows
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain import vault_events
+from quorumbook.node.domain.events import PARLAY_CHANGED_SIZE
 from quorumbook.node.domain.terms import (
     FIRST_PARLAY,
     NET,
@@ -24,6 +28,7 @@ from quorumbook.node.domain.terms import (
     RESOLVED,
     SELL_NO,
     SELL_YES,
+    ParlayState,
 )
 
 MINUTE_NS: Final = 60 * 10**9
@@ -31,6 +36,7 @@ HOUR_NS: Final = 60 * MINUTE_NS
 
 
 _SALES: Final = frozenset({SELL_YES, SELL_NO})
+_NOT_BOUGHT: Final = frozenset({ParlayState.BID, ParlayState.UNSOLD})
 
 
 class Market(NamedTuple):
@@ -365,3 +371,36 @@ _AT_REASON, _AT_CHANGED = 11, 13
 _OPEN: Final = int(OrderState.OPEN)
 _FILLED_STATE: Final = int(OrderState.FILLED)
 _ENDED: Final = int(OrderState.CLOSED)
+
+
+class ParlayRows:
+    """Keeps the last event of each parlay until it is written. That event has all of the parlay."""
+
+    def __init__(self) -> None:
+        """Begin without events."""
+        self._changed: dict[int, ParlayChanged] = {}
+
+    def take(self, _: Event, account: int, frames: bytes, start: int) -> None:
+        """Take an event of an account's stream. The house's copy is left out."""
+        (one,) = iterate_events(frames[start : start + PARLAY_CHANGED_SIZE])
+        assert isinstance(one, ParlayChanged)
+        if one.account == account and one.state not in _NOT_BOUGHT:
+            self._changed[one.parlay] = one
+
+    def write(self, transaction: Transaction) -> None:
+        """Write what has changed, and forget it."""
+        if not self._changed:
+            return
+        parlays, legs = [], []
+        for one in self._changed.values():
+            key, times = (one.account, one.parlay), (one.placed_ns, one.header.stamp_ns)
+            parlays.append(
+                (*key, one.house, *times, int(one.state), one.price, one.lots, one.final_price)
+            )
+            legs += [
+                (*key, leg.market, one.placed_ns, int(leg.is_yes), leg.price, int(leg.result))
+                for leg in one.legs
+            ]
+        transaction.upsert(PARLAYS, PARLAY_COLUMNS, parlays, key=PARLAY_COLUMNS[:2])
+        transaction.upsert(LEGS, PastLeg._fields, legs, key=PastLeg._fields[:3])
+        self._changed.clear()

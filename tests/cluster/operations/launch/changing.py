@@ -14,8 +14,7 @@ from nacl.signing import SigningKey
 
 from quorumbook.cluster.operations.launch import messages
 from quorumbook.cluster.operations.launch.joining import Options, join
-from quorumbook.cluster.operations.launch.leader.change_proposals import Request
-from quorumbook.cluster.operations.launch.leading import lead, plan_of
+from quorumbook.cluster.operations.launch.leading import Request, lead, plan_of
 from quorumbook.cluster.operations.launch.messages import Agreement
 from quorumbook.cluster.operations.launch.operator_folder import own_files
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, exchange_text

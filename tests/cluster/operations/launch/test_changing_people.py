@@ -7,12 +7,11 @@ from pathlib import Path
 import pytest
 from web3.types import RPCEndpoint
 
-from quorumbook.cluster.operations.launch import restored_data
+from quorumbook.cluster.operations.launch import finishing, restored_data
 from quorumbook.cluster.operations.launch.changes import unfinished
 from quorumbook.cluster.operations.launch.changes.rotating import FILE as ROTATION
 from quorumbook.cluster.operations.launch.kept_secrets import passwords_in_use
-from quorumbook.cluster.operations.launch.leader import finishing
-from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.leading import Request
 from quorumbook.cluster.operations.launch.messages import Agreement, public_of
 from quorumbook.cluster.operations.launch.operator_folder import (
     gas_key,

@@ -12,7 +12,7 @@ from quorumbook.cluster.operations.launch.changes import rotating
 from quorumbook.cluster.operations.launch.changes.checks import check_new_keys
 from quorumbook.cluster.operations.launch.changes.members import check_members
 from quorumbook.cluster.operations.launch.joining import Options, join
-from quorumbook.cluster.operations.launch.leader.change_proposals import Request
+from quorumbook.cluster.operations.launch.leading import Request
 from quorumbook.cluster.operations.launch.messages import MachineKeys
 from quorumbook.cluster.operations.launch.operator_folder import own_files
 from quorumbook.cluster.operations.launch.review import check_proposal

@@ -8,8 +8,7 @@ from click.testing import CliRunner
 
 from quorumbook.cluster.cli.app import app
 from quorumbook.cluster.operations.launch.approving import approve
-from quorumbook.cluster.operations.launch.leader.change_proposals import Request
-from quorumbook.cluster.operations.launch.leading import plan_of
+from quorumbook.cluster.operations.launch.leading import Request, plan_of
 from quorumbook.cluster.operations.launch.operator_folder import own_files
 from quorumbook.cluster.operations.launch.safes import files_in
 from quorumbook.cluster.operations.launch.voting import active_keys
