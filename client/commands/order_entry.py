@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from random import Random
 
@@ -16,8 +16,7 @@ from quorumbook.client.arguments import (
     rule_of,
 )
 from quorumbook.client.commands.batch import NewOrder, QuoteLeg
-from quorumbook.client.commands.batch_checks import cancelling, terms_of
-from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender
+from quorumbook.client.commands.command_sender import CommandSender, ReplyWaiters, SlotSender, Write
 from quorumbook.client.commands.delayed_orders import DelayedOrders, OrderTerms, writes_of
 from quorumbook.client.commands.lone_orders import LoneOrders
 from quorumbook.client.commands.random_ids import id_source
@@ -49,6 +48,7 @@ _NUMBER_MAX = (1 << 31) - 1
 _ZERO = 0
 _CANCEL_RESTING = SelfTrade.CANCEL_RESTING
 """Defaults of `place`. They are compared by identity, because 0.0 is equal and not allowed."""
+_ORDER_ID = rule_of("order_id", "int")
 
 
 @checked
@@ -501,3 +501,26 @@ class OrderEntry:
 
 
 _check_place = acceptor_of(OrderEntry.place)
+
+
+def terms_of(
+    owner: int, one: NewOrder, choose_id: Callable[[int | None], int]
+) -> OrderTerms | ClientError:
+    """Return the terms of an order of a batch, or what is wrong with them."""
+    try:
+        check_fields(one, NewOrder)
+    except ArgumentError as error:
+        return error
+    name = choose_id(one.client_order_id)
+    terms = (owner, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
+    times = (one.expiry_ns, one.accept_by_ns)
+    return OrderTerms(*terms, *times, one.self_trade, one.flags, one.spend, one.group)
+
+
+def cancelling(owner: int, order_id: int) -> Write | ClientError:
+    """Return what cancels an order of a batch, or what is wrong with its id."""
+    try:
+        _ORDER_ID.check("order_id", order_id)
+    except ArgumentError as error:
+        return error
+    return lambda frames: frames.cancel(owner, 0, order_id, 0)

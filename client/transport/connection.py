@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import math
+import random
+import socket
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
+from ipaddress import ip_address
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast
 
 from quorumbook.client.errors import ArgumentError, KeyFileError, LoginRefusedError
 from quorumbook.client.formats import messages as formats
-from quorumbook.client.transport.host_names import addresses_behind
 from quorumbook.client.transport.silence_watch import SilenceWatch
 from quorumbook.client.transport.tls import (
     Tls,
@@ -476,3 +478,19 @@ def _leader_in(frame: bytes) -> Address:
 def _settle(future: asyncio.Future[bytes], frame: bytes) -> None:
     if not future.done():
         future.set_result(frame)
+
+
+async def addresses_behind(host: str, port: int, seconds: float) -> list[str]:
+    """Return the IP addresses of `host` in any order; itself if it is one. Raises OSError.
+
+    One name may stand for all nodes of a cluster, and the first of them may be the one that hangs.
+    """
+    try:
+        ip_address(host.partition("%")[0])  # Behind it an IPv6 address may name an interface.
+    except ValueError:
+        loop = asyncio.get_running_loop()
+        async with asyncio.timeout(seconds):
+            found = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM)
+        different = list(dict.fromkeys(str(address[0]) for *_, address in found))
+        return random.sample(different, len(different))
+    return [host]
