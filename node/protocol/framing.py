@@ -14,7 +14,6 @@ from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES
 from quorumbook.node.domain.commands import (
     ATTEST,
     COMMAND_SEQUENCE,
-    MAX_CLIENT_COMMAND,
     MAX_COMMAND,
     RECORD_FRAME,
     RULES_SET,
@@ -29,7 +28,6 @@ from quorumbook.node.protocol.messages import (
     CLIENT_MESSAGE_SIZES,
     FIRST_MESSAGE,
     HIGHEST_MESSAGE,
-    LAST_MESSAGE,
     TRACE_CONTEXT,
 )
 from quorumbook.node.protocol.refusals import (
@@ -46,8 +44,6 @@ from quorumbook.node.protocol.refusals import (
 )
 
 HEADER: Final[i64] = 8
-LAST_COMMAND: Final[i64] = MAX_CLIENT_COMMAND
-"""The end of the first range of commands. Released programs may use it."""
 COMMANDS_TO: Final[i64] = MAX_COMMAND
 ATTEST_KIND: Final[i64] = ATTEST
 SIGNED_KIND: Final[i64] = SIGNED
@@ -56,7 +52,6 @@ RULES_SET_SINCE: Final[i64] = since.SWITCHING_RULES
 """Nodes that know only rules 1 do not know the command: they would store another reply."""
 MESSAGES_FROM: Final[i64] = FIRST_MESSAGE
 RECORD_PREFIX: Final[i64] = RECORD_FRAME
-MESSAGES_TO: Final[i64] = LAST_MESSAGE  # Released programs may import it.
 HIGHEST_KIND: Final[i64] = HIGHEST_MESSAGE
 TRACE_CONTEXT_KIND: Final[i64] = TRACE_CONTEXT
 COMMAND_START: Final[i64] = COMMAND_SEQUENCE + 8

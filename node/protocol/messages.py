@@ -371,8 +371,6 @@ RECOVERING: Final = 4
 NOT_CONNECTED: Final = 5
 PROGRAM_TOO_OLD: Final = 6
 
-LAST_MESSAGE: Final = 277  # A released value. Later messages have higher types.
-
 HIGHEST_MESSAGE: Final = 278
 
 CLIENT_MESSAGE_SIZES: Final[dict[int, int]] = {

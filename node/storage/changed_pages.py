@@ -17,8 +17,6 @@ from typing import Final
 
 from quorumbook.node.storage.work_pacer import WorkPacer
 
-ON_DISK_BYTES: Final = 32 << 20
-"""No longer used. It stays for programs written for version 0.4.0."""
 _HEAP_BYTES: Final = 1 << 20
 _READ_BYTES: Final = 1 << 20
 _FREE_BYTES: Final = 4 << 20

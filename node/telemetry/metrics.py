@@ -20,7 +20,6 @@ from prometheus_client.samples import Exemplar
 
 from quorumbook.node.telemetry.histogram import Histogram, cumulative
 from quorumbook.node.telemetry.metric_table import DISTRIBUTIONS, SCALARS, Distribution, Scalar
-from quorumbook.node.telemetry.metric_table import Labelled as Labelled  # noqa: PLC0414 - a released name
 from quorumbook.node.telemetry.readings import Readings
 
 CLUSTER: Final = "cluster"

@@ -1,6 +1,6 @@
 """Ethereum's signatures: 65 bytes of r, s and v, with a low s."""
 
-from typing import Final, Protocol
+from typing import Final
 
 from quorumbook.config import secp256k1
 from quorumbook.node.wallet.keccak import keccak
@@ -12,12 +12,6 @@ _HALF_ORDER: Final = secp256k1.ORDER // 2
 
 class SignatureError(ValueError):
     """The bytes are not a signature that a vault or a node would accept."""
-
-
-class _KeyObject(Protocol):
-    """A public key of coincurve, which programs for releases up to 0.5.0 pass."""
-
-    def format(self, *, compressed: bool) -> bytes: ...
 
 
 def sign(key: secp256k1.PrivateKey, digest: bytes) -> bytes:
@@ -39,7 +33,6 @@ def signer(digest: bytes, signature: bytes) -> bytes:
     return address_of(key)
 
 
-def address_of(key: bytes | _KeyObject) -> bytes:
+def address_of(key: bytes) -> bytes:
     """Return the 20-byte address of an uncompressed public key."""
-    encoded = key if isinstance(key, bytes) else key.format(compressed=False)
-    return keccak(encoded[1:])[12:]
+    return keccak(key[1:])[12:]

@@ -14,7 +14,6 @@ from quorumbook.node.domain import groups, signing
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.session import Session
 from quorumbook.node.engine.state.state import State
-from quorumbook.node.protocol.attestation import is_attested
 from quorumbook.node.protocol.signatures import is_signed_by
 from quorumbook.node.protocol.signed_writes import write_statement
 from quorumbook.node.wallet.signed_frames import is_authorised, is_well_formed
@@ -163,12 +162,3 @@ class Verifier:
             return Code.WRITE_NOT_CHECKED
         self.left -= 1
         return Code.OK if is_well_formed(frame) and is_authorised(frame) else Code.SIGNATURE_INVALID
-
-
-def is_forged_attestation(state: State, frame: bytes, offset: i64) -> bool:
-    """Return whether an ATTEST needs the signature of the key that it names, and lacks it.
-
-    Only programs written for version 0.4.0 call this.
-    """
-    command = frame[offset : offset + layout.ATTEST_SIZE]
-    return state.signing.covers(state.log_index) and not is_attested(state.cluster_id, command)

@@ -12,9 +12,9 @@ from typing import Final
 
 from quorumbook.node.domain.records import PAGE_SHIFT
 from quorumbook.node.domain.terms import PauseScope, Scope
-from quorumbook.node.engine.records.fields import number_in, scope_of, subject_of
+from quorumbook.node.engine.records.fields import number_in
 from quorumbook.node.engine.records.pages import PageTable, Record
-from quorumbook.node.engine.records.restrictions import KillSwitch, Pause
+from quorumbook.node.engine.records.restrictions import Pause
 from quorumbook.node.engine.state.state import State
 
 _Slots = Iterator[tuple[int, Record | None]]
@@ -106,21 +106,3 @@ def _slots_on(table: PageTable, cursor: int, places: list[int]) -> _Slots:
             for number, record in enumerate(page.records, place << PAGE_SHIFT):
                 if number > cursor:
                     yield number, record
-
-
-def concerns(state: State, restriction: Record, account: int) -> bool:
-    """Return whether a pause or kill switch concerns an account.
-
-    It does if it covers the account, its owner, their keys, or no account in particular. Only
-    programs written for version 0.4.0 call this.
-    """
-    assert isinstance(restriction, Pause | KillSwitch)
-    scope, subject = scope_of(restriction.number), subject_of(restriction.number)
-    owner = state.owner(account)
-    family = {account} if owner is None else {account, owner.number}
-    if scope == (PauseScope.ACCOUNT if isinstance(restriction, Pause) else Scope.ACCOUNT):
-        return subject in family
-    if isinstance(restriction, KillSwitch) and scope == Scope.KEY:
-        key = state.key(subject)
-        return key is not None and key.account in family
-    return True

@@ -139,7 +139,6 @@ def _message_tables(layouts: list[Layout]) -> list[str]:
         if one.definition.sender != "client"
     ]
     return [
-        "LAST_MESSAGE: Final = 277  # A released value. Later messages have higher types.",
         f"HIGHEST_MESSAGE: Final = {max(one.definition.number or 0 for one in found)}",
         _table("CLIENT_MESSAGE_SIZES", client) + '\n"""The messages that a client may send."""',
         _table("NODE_MESSAGE_SIZES", node)
