@@ -91,7 +91,7 @@ class Starvation:
         guard, leader = self._guard, self._guard.core.leader
         would_decline = guard.election.is_second_choice() or guard.recovery.active
         is_willing = now >= self._handed_over_at + RETURN_SECONDS and not would_decline
-        if is_willing and leader is not None and guard.rules.knows_messages_of_rules_6(leader):
+        if is_willing and leader is not None:
             guard.outbound.send_now(leader, Stalled(max(self._history)))
 
     def _hand_over_if_starved(self, now: float) -> None:

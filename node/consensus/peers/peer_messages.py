@@ -159,9 +159,8 @@ class SnapshotAck(NamedTuple):
 class Gossip(NamedTuple):
     """What a node tells all others ten times a second.
 
-    The newest rules that it supports (0 from version 0.1.0, which means 1) and which build of them
-    (0 if they are released), its wall clock, and the digest at the last entry that it has applied:
-    32 bytes, zeros for none.
+    The newest rules that it supports and which build of them (0 if they are released), its wall
+    clock, and the digest at the last entry that it has applied: 32 bytes, zeros for none.
     """
 
     rules: int

@@ -38,7 +38,6 @@ class ElectionChecks(NamedTuple):
     may_vote: Callable[[], bool]
     may_campaign: Callable[[], bool]
     is_in_doubt: Callable[[], bool]
-    knows_doubtful_votes: Callable[[int], bool]
     is_leaving: Callable[[int], bool]
     is_second_choice: Callable[[], bool]
     """Whether others should lead, as long as one of them can: perhaps only this node's log has
@@ -92,7 +91,6 @@ class Election:
         self.may_vote = checks.may_vote
         self.may_campaign = checks.may_campaign
         self.is_in_doubt = checks.is_in_doubt
-        self.knows_doubtful_votes = checks.knows_doubtful_votes
         self.is_leaving = checks.is_leaving
         self.is_second_choice = checks.is_second_choice
         self.has_long_backlog = checks.has_long_backlog
@@ -248,7 +246,7 @@ class Election:
             self._outbound.send_when_durable(
                 peer, PreVote(term, granted=True) if is_pre_vote else Vote(term)
             )
-        elif self.knows_doubtful_votes(peer):
+        else:
             self._outbound.send_when_durable(peer, DoubtfulVote(term, is_pre_vote))
 
     def receive_doubtful_vote(self, peer: int, message: DoubtfulVote) -> None:

@@ -4,8 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Final, NamedTuple, Protocol
 
 FIRST_RULES: Final = 1
-"""Version 0.1.0 tells nothing, and supports these."""
-_RULES_6: Final = 6
+"""Every program supports these, so a peer need not have said so."""
 
 
 class Peer(Protocol):
@@ -39,7 +38,7 @@ class PeerRules:
 
     def update(self, peer: int, newest: int, build: int) -> None:
         """Take note of what a peer supports."""
-        self._newest[peer] = newest or FIRST_RULES
+        self._newest[peer] = newest
         self._builds[peer] = build
 
     def remove(self, peer: int) -> None:
@@ -49,13 +48,6 @@ class PeerRules:
     def newest(self, peer: int) -> int:
         """Return the newest rules that a peer supports, 0 while it has not said."""
         return self._newest.get(peer, 0)
-
-    def knows_messages_of_rules_6(self, peer: int) -> bool:
-        """Return whether a peer can read `DoubtfulVote` and `Stalled`.
-
-        An older program closes the connection when it receives a message of an unknown kind.
-        """
-        return self.newest(peer) >= _RULES_6
 
     def may_take_part(self, peer: int) -> bool:
         """Return whether a peer supports the rules of the state."""

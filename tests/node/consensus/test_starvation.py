@@ -101,15 +101,13 @@ def test_one_long_pause_is_no_starvation() -> None:
     assert node.guard.election.transferring_to is None
 
 
-@pytest.mark.parametrize(("rules", "reports"), [(6, True), (5, False)])
-def test_follower_reports_only_to_a_leader_that_can_read_it(*, rules: int, reports: bool) -> None:
+def test_follower_reports_to_its_leader() -> None:
     node = Node()
-    node.guard.receive(2, Gossip(rules, 0, int(node.now * 1e9), 0, NO_DIGEST))
     node.guard.receive(2, append(1, 1, 0, []))
 
     node.run(4, late=0.0, used=0.001)
 
-    assert ((2, Stalled(0)) in node.take_sent(Stalled)) == reports
+    assert (2, Stalled(0)) in node.take_sent(Stalled)
 
 
 def test_node_that_was_starved_as_the_leader_does_not_offer_to_return_soon() -> None:

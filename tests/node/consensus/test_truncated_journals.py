@@ -17,19 +17,17 @@ from quorumbook.node.consensus.peers.peer_messages import (
 )
 from quorumbook.node.consensus.raft.raft_guard import NO_DIGEST
 from quorumbook.node.consensus.replica import Replica
+from quorumbook.node.domain.groups import NEWEST_RULES
 from tests.support.consensus.guard_harness import GuardHarness, append, entries
 from tests.support.consensus.three_replicas import ThreeReplicas, run
 from tests.support.waiting import eventually
 
-RULES = 6
-"""The first rules whose programs know doubtful votes."""
 
-
-def harness_of(nodes: int = 3, *, is_truncated: bool, peer_rules: int = RULES) -> GuardHarness:
+def harness_of(nodes: int = 3, *, is_truncated: bool) -> GuardHarness:
     """Return node 1, which has heard which rules its peers support."""
     harness = GuardHarness(nodes, recovering=is_truncated, is_only_truncated=is_truncated)
     for peer in harness.peers:
-        harness.guard.receive(peer, Gossip(peer_rules, 0, int(harness.now * 1e9), 0, NO_DIGEST))
+        harness.guard.receive(peer, Gossip(NEWEST_RULES, 0, int(harness.now * 1e9), 0, NO_DIGEST))
     return harness
 
 
@@ -76,16 +74,6 @@ def test_truncated_node_marks_its_vote_as_doubtful() -> None:
 
     assert harness.take_sent(DoubtfulVote) == [(2, DoubtfulVote(1, is_pre_vote=False))]
     assert harness.take_sent(Vote) == []
-
-
-def test_truncated_node_gives_no_vote_to_an_older_program() -> None:
-    harness = harness_of(is_truncated=True, peer_rules=RULES - 1)
-
-    harness.guard.receive(2, PreVoteRequest(1, 9, 1))
-    harness.guard.receive(2, VoteRequest(1, 9, 1))
-    harness.sync()
-
-    assert [one for one in harness.sent if isinstance(one[1], Vote | PreVote | DoubtfulVote)] == []
 
 
 def test_truncated_node_has_caught_up_once_it_stores_an_entry_of_a_later_term() -> None:
