@@ -29,7 +29,7 @@ from quorumbook.node.domain.identifiers import (
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.vault_commands import CHAIN_SIGNATURE_SIZE, CHAIN_VALUE_SIZE
-from quorumbook.node.protocol.owner_frames import AGENT_ENTRIES
+from quorumbook.node.protocol.command_encoders import AGENT_ENTRIES
 
 Checked = TypeVar("Checked", bound=type)
 Method = TypeVar("Method", bound=Callable[..., object])

@@ -21,7 +21,7 @@ _IN_CONSENSUS = (
     *("raft.election", "raft.leader_clock", "raft.log_matching", "raft.log_replication"),
     *("raft.peer_progress", "raft.peer_rules", "raft.raft_guard", "raft.read_index"),
     *("raft.send_window", "raft.spare_followers", "raft.voters", "raft.election_backoff"),
-    *("backpressure", "read_barriers", "replica", "replica_stats", "replica_status"),
+    *("backpressure", "read_barriers", "replica", "replica_stats"),
     *("journal.synced_position", "log_group", "tick_schedule"),
 )
 OTHER_FILES = (

@@ -6,13 +6,13 @@ from librt.strings import BytesWriter, read_i64_le, write_i32_le, write_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands
+from quorumbook.node.protocol.command_encoders import CommandEncoders
 from quorumbook.node.protocol.frame_buffer import as_i16, as_i32
-from quorumbook.node.protocol.order_frames import OrderFrames
 
 UNSEQUENCED: Final = 0
 
 
-class CommandFrames(OrderFrames):
+class CommandFrames(CommandEncoders):
     """Writes the frames of all commands. The inherited methods are generated.
 
     Arguments are not checked against the venue's rules, because the venue does that. A value that

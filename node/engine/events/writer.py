@@ -1,16 +1,19 @@
-"""Writes the events about orders, accounts and markets.
+"""Writes all events, each with its header and its number in its stream.
 
-Only the modules of this folder know how an event is laid out.
+In the engine, only this module knows how an event is laid out.
 """
 
 from __future__ import annotations
 
+from typing import Final
+
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
-from quorumbook.node.domain import commands
+from quorumbook.node.domain import commands, vault_events
 from quorumbook.node.domain import events as layout
-from quorumbook.node.engine.events.vault_events import VaultWriter
+from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.engine.records.account import Account, SubaccountLink
 from quorumbook.node.engine.records.agent import Agent, Approval
 from quorumbook.node.engine.records.fields import scope_of, subject_of, write_pair
@@ -18,15 +21,64 @@ from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_group import OrderGroup
 from quorumbook.node.engine.records.parlay import House, Parlay
+from quorumbook.node.engine.records.replica_report import ReportedEntry
 from quorumbook.node.engine.records.resolution import Resolution
 from quorumbook.node.engine.records.restrictions import TradingLimits
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.treasury import Treasury
+from quorumbook.node.engine.records.vault import Vault
+from quorumbook.node.engine.records.vault_batch import Batch
 from quorumbook.node.engine.records.withdrawal import Withdrawal, WithdrawalTerms
 
 
-class EventWriter(VaultWriter):
+class EventWriter:
     """Appends events to one buffer, numbered within their log entry and their streams."""
+
+    def __init__(self) -> None:
+        """Start with an empty buffer before the first log entry."""
+        self.out: Final[BytesWriter] = BytesWriter()
+        self.log_index: i64 = 0
+        self.stamp_ns: i64 = 0
+        self.ordinal: i64 = 0
+        self.venue_sequence: i64 = 0
+        # Events of all accounts, and of all markets: the sums of their sequences, in no page.
+        self.private_count: i64 = 0
+        self.public_count: i64 = 0
+        # Of the public events, those of parlays.
+        self.parlay_count: i64 = 0
+
+    def begin(self, log_index: i64, stamp_ns: i64) -> None:
+        """Empty the buffer for the events of the entry at `log_index`."""
+        self.out.truncate(0)
+        self.log_index = log_index
+        self.stamp_ns = stamp_ns
+        self.ordinal = 0
+
+    def _header(self, size: i64, kind: i64, stream: i64, sequence: i64) -> BytesWriter:
+        out = self.out
+        write_i64_le(out, size | (kind << 32))
+        write_i64_le(out, self.log_index)
+        write_i64_le(out, self.ordinal | (stream << 32))
+        write_i64_le(out, sequence)
+        write_i64_le(out, self.stamp_ns)
+        self.ordinal += 1
+        return out
+
+    def _private(self, size: i64, kind: i64, account: Account) -> BytesWriter:
+        account.stream_sequence += 1
+        self.private_count += 1
+        return self._header(size, kind, account.number, account.stream_sequence)
+
+    def _public(self, size: i64, kind: i64, market: Market) -> BytesWriter:
+        market.stream_sequence += 1
+        self.public_count += 1
+        if market.number >= FIRST_PARLAY:
+            self.parlay_count += 1
+        return self._header(size, kind, market.number, market.stream_sequence)
+
+    def _venue(self, size: i64, kind: i64) -> BytesWriter:
+        self.venue_sequence += 1
+        return self._header(size, kind, 0, self.venue_sequence)
 
     # An account's executions.
 
@@ -483,3 +535,56 @@ class EventWriter(VaultWriter):
     def checkpoint_taken(self) -> None:
         """Announce that the state at this index is a checkpoint."""
         self._venue(layout.CHECKPOINT_TAKEN_SIZE, layout.CHECKPOINT_TAKEN)
+
+    # Inbox entries, batches, and the shares of exiting owners.
+
+    def shares_moved(self, account: Account, market: Market, peer: i64, yes: i64, no: i64) -> None:
+        """Report shares that came from (above 0) or went to another account of an exiting owner."""
+        out = self._private(vault_events.SHARES_MOVED_SIZE, vault_events.SHARES_MOVED, account)
+        write_pair(out, market.number, peer)
+        write_i64_le(out, yes)
+        write_i64_le(out, no)
+
+    def vault_bound(self, vault: Vault, account: i64) -> None:
+        """Announce whose money this is from now on, and which account gets the fees."""
+        out = self._venue(vault_events.VAULT_BOUND_SIZE, vault_events.VAULT_BOUND)
+        write_i64_le(out, vault.chain_id)
+        out.write(vault.address)
+        out.write(b"\x00" * 4)
+        write_i64_le(out, account)
+
+    def inbox_consumed(self, entry: ReportedEntry, account: i64, code: Code) -> None:
+        """Announce that an inbox entry was processed, and whether it had an effect."""
+        out = self._venue(vault_events.INBOX_CONSUMED_SIZE, vault_events.INBOX_CONSUMED)
+        write_i64_le(out, entry.index)
+        write_pair(out, entry.kind, entry.vault_account)
+        write_pair(out, account, code.value)
+
+    def inbox_disputed(self, index: i64, key: i64, peer: i64) -> None:
+        """Announce that two replicas report different entries.
+
+        Peer 0 means that the entry cannot be processed.
+        """
+        out = self._venue(vault_events.INBOX_DISPUTED_SIZE, vault_events.INBOX_DISPUTED)
+        write_i64_le(out, index)
+        write_pair(out, key, peer)
+
+    def batch_cut(self, batch: Batch) -> None:
+        """Announce a batch, which covers everything before this event."""
+        out = self._venue(vault_events.BATCH_CUT_SIZE, vault_events.BATCH_CUT)
+        write_i64_le(out, batch.sequence)
+        write_i64_le(out, batch.inbox_cursor)
+        write_i64_le(out, batch.payload_size)
+
+    def batch_disputed(self, sequence: i64, key: i64, peer: i64) -> None:
+        """Announce that two replicas have signed different digests of a batch."""
+        out = self._venue(vault_events.BATCH_DISPUTED_SIZE, vault_events.BATCH_DISPUTED)
+        write_i64_le(out, sequence)
+        write_pair(out, key, peer)
+
+    def batches_settled(self, vault: Vault) -> None:
+        """Announce which batches the chain has confirmed."""
+        out = self._venue(vault_events.BATCHES_SETTLED_SIZE, vault_events.BATCHES_SETTLED)
+        write_i64_le(out, vault.posted)
+        write_i64_le(out, vault.safe)
+        write_i64_le(out, vault.final)

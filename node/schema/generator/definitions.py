@@ -77,7 +77,6 @@ class Output(Definition, frozen=True):
     sources: list[str]
     doc: str
     class_name: str = msgspec.field(default="", name="class")
-    base: str = ""
     code: str = ""
 
 
@@ -85,7 +84,7 @@ class Outputs(Definition, frozen=True):
     """The contents of outputs.toml."""
 
     constants: list[Output]
-    encoders: list[Output]
+    encoders: Output
     decoders: list[Output]
     members: dict[str, str]
 

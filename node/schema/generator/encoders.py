@@ -22,23 +22,17 @@ _ANNOTATIONS: Final = {"bytes": "bytes", "text": "str"}
 
 
 def encoders_module(schema: Schema, output: Output) -> str:
-    """Return the module with the class that writes the commands of a file of the schema."""
+    """Return the module with the class that writes the schema's commands."""
     methods: dict[str, list[Layout]] = {}
     for layout in schema.of_sources(output.sources):
         definition = layout.definition
         if definition.encoder and not definition.part:
             signature = layout.name.lower() if definition.encoder is True else definition.encoder
             methods.setdefault(signature, []).append(layout)
-    head = f"class {output.class_name}({output.base}):\n"
-    head += docstring("Writes these commands for `CommandFrames`, which inherits them.", INDENT)
+    head = f"class {output.class_name}(FrameBuffer):\n"
+    head += docstring("The generated methods of `CommandFrames`.", INDENT)
     body = "\n\n".join([head, *(_method(schema, *one) for one in methods.items())])
-    homes = {
-        other.class_name: "quorumbook." + other.path.removesuffix(".py").replace("/", ".")
-        for other in schema.outputs.encoders
-    }
-    if output.code:
-        body = f"{output.code.strip()}\n\n\n{body}"
-    return module(origin(output), output.doc, body, homes)
+    return module(origin(output), output.doc, f"{output.code}\n\n\n{body}")
 
 
 def _method(schema: Schema, signature: str, layouts: list[Layout]) -> str:

@@ -15,7 +15,7 @@ def generated_modules(schema: Schema) -> dict[str, str]:
         "node/domain/command_senders.py": constants.command_senders(schema),
         "node/domain/command_sizes.py": constants.command_sizes(schema),
         "node/domain/command_types.py": constants.command_types(schema),
-        **{one.path: encoders.encoders_module(schema, one) for one in outputs.encoders},
+        outputs.encoders.path: encoders.encoders_module(schema, outputs.encoders),
         **{one.path: decoders.decoders_module(schema, one) for one in outputs.decoders},
         "client/formats/voted_commands.py": constants.voted_commands(schema),
         "client/event_types/events.py": decoders.events_module(schema),

@@ -87,7 +87,7 @@ def test_generator_writes_the_size_permissions_encoder_and_docs_of_a_new_command
     assert "MARKET_SAMPLE: commands.MARKET_SAMPLE_SIZE," in files["node/domain/command_sizes.py"]
     assert "MARKET_SAMPLE: OPERATOR," in files["node/domain/command_senders.py"]
     assert "MARKET_SAMPLE: 3," in files["node/domain/command_senders.py"]
-    assert "def market_sample(" in files["node/protocol/lifecycle_frames.py"]
+    assert "def market_sample(" in files["node/protocol/command_encoders.py"]
     assert "### MARKET_SAMPLE: type 127, 32 bytes, to the node" in files["docs/protocol.md"]
 
 
