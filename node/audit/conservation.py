@@ -4,15 +4,25 @@ An independent walk over canonical records with unbounded integers. It knows the
 `docs/contributors/architecture.md` states them, not as the engine computes them.
 """
 
+from __future__ import annotations
+
 from collections import defaultdict
 from collections.abc import Iterable
+from fractions import Fraction
+from math import floor, prod
+from struct import iter_unpack
 from typing import Final, NamedTuple
 
 from quorumbook.node.audit.canonical import CanonicalState
-from quorumbook.node.audit.canonical_records import AccountRecord, OrderRecord, ScheduleRecord
-from quorumbook.node.audit.parlays import check_parlays
-from quorumbook.node.audit.shares import check_shares, held_for_shares
-from quorumbook.node.audit.vault_ledger import check_vault
+from quorumbook.node.audit.canonical_records import (
+    AccountRecord,
+    MarketRecord,
+    OrderRecord,
+    ParlayRecord,
+    PositionChangeRecord,
+    ScheduleRecord,
+)
+from quorumbook.node.audit.shares import SETTLED, check_shares, held_for_shares
 from quorumbook.node.domain.terms import (
     AUCTION,
     CLOSED,
@@ -25,6 +35,8 @@ from quorumbook.node.domain.terms import (
     SELL_YES,
     UNCROSSING,
     VOIDED,
+    LegResult,
+    ParlayState,
 )
 from quorumbook.node.domain.units import FEE_SCALE, MAX_LOTS, MAX_PRICE, MIN_PRICE, PRICE_SCALE
 
@@ -34,6 +46,8 @@ _CROSSING: Final = frozenset({AUCTION, UNCROSSING, CLOSED})
 
 This is also true after the auction ended by closing, until its orders are cancelled.
 """
+_RUNNING = (ParlayState.BID, ParlayState.OPEN)
+_FEE_HOLDER: Final = 1
 
 
 class Totals(NamedTuple):
@@ -307,3 +321,150 @@ def _check_books(state: CanonicalState) -> Iterable[str]:
                 f"market {market.number} counts {market.orders} open orders, "
                 f"there are {count[market.number]}"
             )
+
+
+def check_parlays(state: CanonicalState) -> Iterable[str]:
+    """Yield what is wrong with the parlays. `check_shares` checks their collateral."""
+    markets = {one.number: one for one in state.markets}
+    parlays = {one.number: one for one in state.parlays}
+    if alone := parlays.keys() ^ {number for number in markets if number >= FIRST_PARLAY}:
+        yield f"parlay {min(alone)} lacks its market or its legs"
+        return
+    counted = state.house.open if state.house else 0
+    running = sum(one.state in _RUNNING for one in state.parlays)
+    if counted != running:
+        yield f"the house counts {counted} open parlays, there are {running}"
+    for parlay in state.parlays:
+        yield from _check_legs(parlay, markets)
+        yield from _check_price(parlay, markets[parlay.number])
+    for position in state.positions:
+        if held := parlays.get(position.market):
+            shares = (
+                position.yes_free + position.yes_locked,
+                position.no_free + position.no_locked,
+            )
+            allowed = {held.account: (held.lots, 0), held.house: (0, held.lots)}
+            if any(shares) and shares != allowed.get(position.account):
+                yield f"account {position.account} has {shares} lots of parlay {held.number}"
+
+
+def _legs(parlay: ParlayRecord) -> list[tuple[int, int, int]]:
+    return [leg for leg in iter_unpack("<ihh", parlay.legs) if leg[0]]
+
+
+def _check_legs(parlay: ParlayRecord, markets: dict[int, MarketRecord]) -> Iterable[str]:
+    for outcome, _, result in _legs(parlay):
+        market = markets.get(abs(outcome))  # None once it is archived.
+        if result == LegResult.OPEN:
+            is_over = market is None or (market.state in SETTLED and not market.sweeps)
+            if is_over and parlay.state in _RUNNING:
+                yield f"parlay {parlay.number} has missed the result of market {abs(outcome)}"
+        elif market is not None:
+            value = market.price if outcome > 0 else PRICE_SCALE - market.price
+            real = {0: LegResult.LOST, PRICE_SCALE: LegResult.WON}.get(value, LegResult.DROPPED)
+            if market.state not in SETTLED or result != real:
+                yield f"parlay {parlay.number} has a wrong result for market {market.number}"
+
+
+def _check_price(parlay: ParlayRecord, market: MarketRecord) -> Iterable[str]:
+    if parlay.state in {ParlayState.BID, ParlayState.CASHED_OUT, ParlayState.UNSOLD}:
+        if market.collateral:
+            yield f"parlay {parlay.number} has no holder, but {market.collateral} of collateral"
+        return
+    legs = _legs(parlay)
+    results = {result for _, _, result in legs}
+    dropped = (
+        Fraction(paid, PRICE_SCALE) for _, paid, result in legs if result == LegResult.DROPPED
+    )
+    due = None if LegResult.OPEN in results else floor(PRICE_SCALE * prod(dropped))
+    due = 0 if LegResult.LOST in results else due
+    price = market.price if market.state in SETTLED else None
+    if price != due:
+        yield f"parlay {parlay.number} has the final price {price}, but its legs give {due}"
+
+
+class _Ledger(NamedTuple):
+    """Cash by vault account, and YES minus NO in lots by market.
+
+    A lot of NO counts as 10,000 of cash.
+    """
+
+    cash: defaultdict[int, int]
+    net: defaultdict[tuple[int, int], int]
+
+
+def check_vault(state: CanonicalState) -> Iterable[str]:
+    """Yield every vault account whose balance in the vault will differ from the venue's.
+
+    To the vault an owner's accounts are one. Cash there is free and locked cash, open withdrawals
+    and the worth of pairs of YES and NO; beside it stands the net position in each market. What has
+    changed since the last batch is in lanes, in which a lot of NO counts as 10,000 micro-USDC of
+    cash.
+    """
+    if state.vault is None:
+        return
+    markets = {market.number: market for market in state.markets}
+    venue, vault = _of_accounts(state, markets), _of_vault(state, markets)
+    for number in sorted(venue.cash.keys() | vault.cash.keys()):
+        if venue.cash[number] != vault.cash[number]:
+            yield (
+                f"holder {number} has {venue.cash[number]} micro-USDC at the venue, "
+                f"the vault will have {vault.cash[number]}"
+            )
+    for number, market in sorted(venue.net.keys() | vault.net.keys()):
+        ours, theirs = venue.net[number, market], vault.net[number, market]
+        if ours != theirs:
+            yield (
+                f"holder {number} has {ours} lots of market {market} at the venue, "
+                f"the vault will have {theirs}"
+            )
+
+
+def _of_accounts(state: CanonicalState, markets: dict[int, MarketRecord]) -> _Ledger:
+    """Return the balances of the venue's accounts; 0 stands for a missing vault account."""
+    owners = {kinship.account: kinship.owner for kinship in state.kinships if kinship.owner}
+    holders = {holder.account: holder.number for holder in state.holders}
+    holder_of = {
+        account.number: holders.get(owners.get(account.number, account.number), 0)
+        for account in state.accounts
+    }
+    ledger = _Ledger(defaultdict(int), defaultdict(int))
+    for account in state.accounts:
+        ledger.cash[holder_of[account.number]] += account.cash_free + account.cash_locked
+    for request in state.withdrawals:
+        ledger.cash[holder_of[request.account]] += request.amount + request.fee
+    for position in state.positions:
+        yes = position.yes_free + position.yes_locked
+        no = position.no_free + position.no_locked
+        holder, market = holder_of[position.account], markets[position.market]
+        if market.state in SETTLED:
+            ledger.cash[holder] += market.price * yes + (PRICE_SCALE - market.price) * no
+        else:
+            ledger.cash[holder] += PRICE_SCALE * no
+            ledger.net[holder, position.market] += yes - no
+    return ledger
+
+
+def _of_vault(state: CanonicalState, markets: dict[int, MarketRecord]) -> _Ledger:
+    """Return the balances that the vault will have once the next batch has settled."""
+    ledger = _Ledger(defaultdict(int), defaultdict(int))
+    for holder in state.holders:
+        ledger.cash[holder.number] += holder.cash
+    assert state.vault is not None
+    ledger.cash[_FEE_HOLDER] += state.vault.fees
+    for lane in state.lanes:
+        market = markets[lane.market]
+        ledger.cash[lane.holder] += _worth(lane, market)
+        if market.state not in SETTLED:
+            ledger.net[lane.holder, lane.market] += lane.before + lane.change
+    return ledger
+
+
+def _worth(lane: PositionChangeRecord, market: MarketRecord) -> int:
+    """Return the value of a position besides the vault account's cash."""
+    worth = lane.value + PRICE_SCALE * max(0, -lane.before)
+    if market.state not in SETTLED:
+        return worth
+    lots = lane.before + lane.change
+    price = market.price if lots > 0 else market.price - PRICE_SCALE
+    return worth - PRICE_SCALE * max(0, -lots) + price * lots

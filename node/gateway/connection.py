@@ -18,10 +18,11 @@ from quorumbook.node.gateway.client_connection import note_client
 from quorumbook.node.gateway.command_queue import Backlog
 from quorumbook.node.gateway.connection_register import charge_connection, origin
 from quorumbook.node.gateway.idle_timer import IdleTimer
-from quorumbook.node.gateway.leader_redirect import redirect_to
+from quorumbook.node.gateway.interfaces import LeaderAddress
 from quorumbook.node.gateway.services import Services, serve_message
 from quorumbook.node.protocol import encoding, handshake, messages, refusals, versions
 from quorumbook.node.protocol.attestation import is_attested
+from quorumbook.node.protocol.encoding import encode_redirect
 from quorumbook.node.protocol.framing import FrameScanner
 from quorumbook.node.tls.tls_handshake import unsent
 
@@ -489,3 +490,14 @@ _LOGGING_IN = frozenset(
         handshake.OPENING,
     }
 )
+
+
+def redirect_to(leader: LeaderAddress | None) -> bytes:
+    """Return a REDIRECT to `leader`.
+
+    It has no address if the leader is unknown, or if its host name is too long for the frame. The
+    client then tries its other addresses.
+    """
+    if leader is None or len(leader.host.encode()) > messages.REDIRECT_HOST_SIZE:
+        return encode_redirect(0, "", 0)
+    return encode_redirect(*leader)

@@ -8,35 +8,40 @@ from librt.strings import read_i64_le
 from librt.vecs import append, vec
 from mypy_extensions import i32, i64
 
-from quorumbook.node.domain import identifiers, limits, records, vault_records
+from quorumbook.node.domain import identifiers, limits, records, terms, vault_records
 from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import MAX_PRICE, MIN_PRICE
+from quorumbook.node.engine.accounts.sessions import add_session, reply_page
 from quorumbook.node.engine.records.account import Account
+from quorumbook.node.engine.records.arrival import Allocation, Arrival
 from quorumbook.node.engine.records.background_job import (
     CANCEL_ACCOUNT,
     PURGE_ACCOUNT,
     BackgroundJob,
 )
-from quorumbook.node.engine.records.fee_schedule import no_fees
+from quorumbook.node.engine.records.fee_schedule import no_fees, read_schedule
 from quorumbook.node.engine.records.fields import i16_at, i32_at
 from quorumbook.node.engine.records.market import Event, Market
-from quorumbook.node.engine.records.market_rules import MarketRules
+from quorumbook.node.engine.records.market_rules import MarketRules, read_rules
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.order_book import OrderBook
 from quorumbook.node.engine.records.order_group import Membership, read_group
 from quorumbook.node.engine.records.pages import CLEAN
-from quorumbook.node.engine.records.parlay import new_parlay_market
+from quorumbook.node.engine.records.parlay import LEGS_SIZE, Parlay, new_parlay_market
 from quorumbook.node.engine.records.position import Position
+from quorumbook.node.engine.records.price_window import read_price_window
+from quorumbook.node.engine.records.protection import Vote
+from quorumbook.node.engine.records.session import Handover, Key, Session
 from quorumbook.node.engine.records.timer import DEAD_MANS_SWITCH, Timer
+from quorumbook.node.engine.records.waiting_order import (
+    DelayResult,
+    WaitingOrder,
+)
+from quorumbook.node.engine.records.withdrawal import WithdrawalCount, WithdrawalTerms
 from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
 from quorumbook.node.engine.snapshot.load_ahead import BATCH, LoadAhead
-from quorumbook.node.engine.snapshot.load_archive import load_archive
-from quorumbook.node.engine.snapshot.load_delays import load_arrival, load_delay, load_waiting_order
-from quorumbook.node.engine.snapshot.load_fees import Agreements
-from quorumbook.node.engine.snapshot.load_markets import load_life
-from quorumbook.node.engine.snapshot.load_parlays import load_house, load_parlay
-from quorumbook.node.engine.snapshot.load_protection import load_protection
+from quorumbook.node.engine.snapshot.load_markets import load_life, market_of
 from quorumbook.node.engine.snapshot.load_restrictions import (
     load_account_settings,
     load_heartbeats,
@@ -44,20 +49,14 @@ from quorumbook.node.engine.snapshot.load_restrictions import (
     seat_keys,
     seat_order,
 )
-from quorumbook.node.engine.snapshot.load_sessions import (
-    load_handover,
-    load_key,
-    load_replies,
-    load_session,
-)
 from quorumbook.node.engine.snapshot.load_vault import (
     is_whole,
     load_payload,
     load_piece,
     load_vault_record,
 )
-from quorumbook.node.engine.snapshot.load_withdrawals import load_withdrawal_record
-from quorumbook.node.engine.state.ledger import count_held
+from quorumbook.node.engine.state import ledger
+from quorumbook.node.engine.state.ledger import collateral_of, count_held
 from quorumbook.node.engine.state.state import State
 
 PAGES_MISSING: Final = "the snapshot's counts and records differ: pages are missing"
@@ -491,3 +490,328 @@ class Loader:
 def place_of(position: Position) -> int:
     """Return the index of a position among its account's."""
     return position.place
+
+
+def load_key(state: State, value: bytes, offset: i64) -> None:
+    """Load a KEY record."""
+    start = offset + records.KEY_PUBLIC_KEY
+    key = Key(
+        i32_at(value, offset + records.KEY_NUMBER),
+        i32_at(value, offset + records.KEY_ROLE),
+        i32_at(value, offset + records.KEY_ACCOUNT),
+        value[start : start + identifiers.PUBLIC_KEY_SIZE],
+    )
+    key.revoked = i32_at(value, offset + records.KEY_REVOKED)
+    key.rights = read_i64_le(value, offset + records.KEY_RIGHTS)
+    key.expiry_ns = read_i64_le(value, offset + records.KEY_EXPIRY)
+    if not len(state.keys) <= key.number <= state.key_count:
+        raise SnapshotError(f"key {key.number} is out of order")
+    while len(state.keys) < key.number:
+        state.keys.append(None)  # A deleted key.
+    if key.role == terms.OPERATOR and key.revoked == 0:
+        state.operator_count += 1
+    if key.role == terms.REPLICA and key.revoked == 0:
+        state.registers.replica_count += 1
+    state.add_key(key)
+
+
+def load_session(state: State, value: bytes, offset: i64) -> None:
+    """Load a SESSION record; its replies follow."""
+    key = state.key(i32_at(value, offset + records.SESSION_KEY))
+    if key is None:
+        raise SnapshotError("a session's key is missing")
+    window = i32_at(value, offset + records.SESSION_WINDOW)
+    if not 0 < window <= limits.LIMIT_RANGES[limits.REPLIES_PER_SESSION].most:
+        raise SnapshotError(f"a session has a window of {window} replies")
+    session = Session(
+        i32_at(value, offset + records.SESSION_NUMBER),
+        key,
+        window,
+    )
+    session.on_disconnect = i32_at(value, offset + records.SESSION_ON_DISCONNECT)
+    session.next_sequence = read_i64_le(value, offset + records.SESSION_NEXT_SEQUENCE)
+    session.last_used_ns = read_i64_le(value, offset + records.SESSION_LAST_USED)
+    add_session(state, session)
+
+
+def load_replies(state: State, number: i64, value: bytes) -> None:
+    """Load a page of a session's window."""
+    session = state.sessions.get(number >> records.WINDOW_PAGE_SHIFT)
+    if session is None:
+        raise SnapshotError("a window's session is missing")
+    place = number & ((1 << records.WINDOW_PAGE_SHIFT) - 1)
+    if place >= len(session.reply_pages):
+        raise SnapshotError("a page of replies lies outside its session's window")
+    page = reply_page(state, session, place * records.PAGE_SLOTS)
+    if len(value) != page.slots * records.STORED_SIZE:
+        raise SnapshotError("a page of replies does not fit its session's window")
+    offset: i64 = 0
+    while offset < len(value):
+        page.words[offset >> 3] = read_i64_le(value, offset)
+        offset += 8
+
+
+def load_handover(state: State, value: bytes, offset: i64) -> None:
+    """Load a HANDOVER record."""
+    handover = Handover(
+        read_i64_le(value, offset + records.HANDOVER_SESSION),
+        read_i64_le(value, offset + records.HANDOVER_SEQUENCE),
+        read_i64_le(value, offset + records.HANDOVER_WATERMARK),
+        read_i64_le(value, offset + records.HANDOVER_UNTIL),
+    )
+    state.registers.handovers.put(handover.session, handover)
+
+
+class Agreements:
+    """Which fee schedule each order has, and which account the fees: numbers, until `keep`."""
+
+    def __init__(self, state: State) -> None:
+        """Start with no agreement."""
+        self.state: State = state
+        self.fee_account: i64 = 0
+        self.schedule_numbers: vec[i64] = vec[i64]()
+
+    def load_schedule(self, value: bytes, offset: i64) -> None:
+        """Load a SCHEDULE record."""
+        self.state.add_schedule(read_schedule(value, offset))
+
+    def load_rules(self, value: bytes, offset: i64) -> None:
+        """Load a RULES record. Its schedule was loaded before."""
+        market = self.state.market_or_parlay(i32_at(value, offset + records.RULES_MARKET))
+        schedule = self.state.schedule(i32_at(value, offset + records.RULES_SCHEDULE))
+        if market is None or schedule is None:
+            raise SnapshotError("the market or the fee schedule of a market's rules is missing")
+        market.rules.schedule = schedule
+        read_rules(value, offset, market.rules)
+
+    def load_price_window(self, value: bytes, offset: i64) -> None:
+        """Load a WATCH record. The rules of its market were loaded before."""
+        market = self.state.market(i32_at(value, offset + records.WATCH_MARKET))
+        if market is None:
+            raise SnapshotError("the market of a price watch is missing")
+        self.state.add_price_window(market, read_price_window(value, offset, market.rules))
+
+    def add_order(self, schedule_number: i64) -> None:
+        """Remember the schedule number of the next order."""
+        self.schedule_numbers = append(self.schedule_numbers, schedule_number)
+
+    def agree(self, order: Order, place: i64) -> None:
+        """Set the schedule and the locked amount of the order that was loaded as number `place`."""
+        schedule = self.state.schedule(self.schedule_numbers[place])
+        if schedule is None:
+            raise SnapshotError("an order's fee schedule is missing")
+        order.schedule = schedule
+        order.cash_locked = collateral_of(order)
+
+    def keep(self) -> None:
+        """Check the rules of the markets, and set the fee account."""
+        for market in self.state.markets:
+            if market is not None and market.rules.schedule.number == 0:
+                raise SnapshotError("a market's rules are missing")
+            if market is not None and market.rules.has_guards() != (
+                market.price_window is not None
+            ):
+                raise SnapshotError("a market has guards and no price watch, or the reverse")
+        account = self.state.account(self.fee_account)
+        if account is None and self.fee_account != 0:
+            raise SnapshotError("the fee account is missing")
+        self.state.treasury.fee_account = account
+
+
+def load_protection(state: State, kind: i64, value: bytes, offset: i64) -> None:
+    """Load a PROTECTION, a SIGNING, a VOTE or a LONG_VOTE record."""
+    if kind == records.SIGNING:
+        state.signing.require(
+            read_i64_le(value, offset + records.SIGNING_SINCE_INDEX),
+            read_i64_le(value, offset + records.SIGNING_SINCE),
+        )
+        return
+    protection = state.protection
+    if kind == records.PROTECTION:
+        state.set_protected()
+        protection.quorum = i32_at(value, offset + records.PROTECTION_OPERATORS)
+        protection.complete = i32_at(value, offset + records.PROTECTION_COMPLETE)
+        return
+    start = offset + records.VOTE_BODY
+    room: i64 = records.VOTE_BODY_MOST if kind == records.VOTE else records.LONG_VOTE_BODY_MOST
+    length = min(i32_at(value, offset + records.VOTE_LENGTH), room)
+    protection.votes.add(
+        Vote(
+            read_i64_le(value, offset + records.VOTE_NUMBER),
+            i32_at(value, offset + records.VOTE_COMMAND) & 0xFF,
+            value[start : start + length],
+            read_i64_le(value, offset + records.VOTE_TOPIC),
+            read_i64_le(value, offset + records.VOTE_EXPIRY),
+        )
+    )
+
+
+def load_withdrawal_record(state: State, kind: i64, value: bytes, offset: i64) -> None:
+    """Load one record."""
+    withdrawals = state.registers.withdrawals
+    if kind == records.WITHDRAWAL_TERMS:
+        withdrawals.set_terms(
+            WithdrawalTerms(
+                read_i64_le(value, offset + records.WITHDRAWAL_TERMS_MINIMUM),
+                read_i64_le(value, offset + records.WITHDRAWAL_TERMS_FEE),
+                read_i64_le(value, offset + records.WITHDRAWAL_TERMS_PER_DAY),
+            )
+        )
+    elif kind == records.WITHDRAWAL_FEE:
+        request = withdrawals.get(read_i64_le(value, offset + records.WITHDRAWAL_FEE_WITHDRAWAL))
+        if request is None:
+            raise SnapshotError("a fee's withdrawal is missing")
+        withdrawals.add_fee(request, read_i64_le(value, offset + records.WITHDRAWAL_FEE_AMOUNT))
+    else:
+        withdrawals.set_count(
+            WithdrawalCount(
+                read_i64_le(value, offset + records.WITHDRAWAL_COUNT_ACCOUNT),
+                i32_at(value, offset + records.WITHDRAWAL_COUNT_DAY),
+                i32_at(value, offset + records.WITHDRAWAL_COUNT_REQUESTS),
+            )
+        )
+
+
+def load_delay(state: State, kind: i64, value: bytes, offset: i64) -> None:
+    """Load a TAKER_DELAY or a DELAY_RESULT record."""
+    if kind == records.DELAY_RESULT:
+        state.delays.add_result(DelayResult(value[offset : offset + records.RESULT_SIZE]))
+        return
+    market = market_of(state, i32_at(value, offset + records.TAKER_DELAY_MARKET))
+    state.delays.of_market(market).delay_ns = read_i64_le(value, offset + records.TAKER_DELAY_DELAY)
+
+
+def load_waiting_order(state: State, order: Order, value: bytes, offset: i64) -> None:
+    """Load the WAITING_ORDER record that `order` was read from."""
+    key = state.key(i32_at(value, offset + records.ORDER_KEY))
+    schedule = state.schedule(i32_at(value, offset + records.ORDER_SCHEDULE))
+    if key is None or schedule is None or order.position.market.taker_delay is None:
+        raise SnapshotError("a waiting order's key, fee schedule or delay is missing")
+    order.entered_by = key
+    order.schedule = schedule
+    spend = read_i64_le(value, offset + records.WAITING_SPEND)
+    if spend != 0:
+        order.budget = spend
+    order.cash_locked = ledger.collateral_of(order)
+    ledger.change_open(order, order.leaves)
+    ledger.change_exposure(order, order.cash_locked)
+    until_ns = read_i64_le(value, offset + records.WAITING_UNTIL)
+    waiting = WaitingOrder(order, until_ns, i32_at(value, offset + records.WAITING_SIZING))
+    waiting.reason = i32_at(value, offset + records.WAITING_REASON)
+    state.delays.add(waiting)
+
+
+def load_arrival(state: State, kind: i64, value: bytes, offset: i64) -> None:
+    """Load an ARRIVAL or an ALLOCATION record. Both begin with the id of their order."""
+    waiting = state.delays.orders.get(read_i64_le(value, offset + records.ARRIVAL_ORDER))
+    if not isinstance(waiting, WaitingOrder):
+        raise SnapshotError("a record refers to a waiting order that is missing")
+    if kind == records.ARRIVAL:
+        arrival = Arrival(waiting.id)
+        arrival.due_ns = read_i64_le(value, offset + records.ARRIVAL_DUE)
+        arrival.lowest = i32_at(value, offset + records.ARRIVAL_LOWEST)
+        arrival.highest = i32_at(value, offset + records.ARRIVAL_HIGHEST)
+        arrival.halt_price = i32_at(value, offset + records.ARRIVAL_HALT_PRICE)
+        arrival.reason = i32_at(value, offset + records.ARRIVAL_REASON)
+        state.delays.set_arrival(waiting, arrival)
+        return
+    owner = state.account(i32_at(value, offset + records.ALLOCATION_OWNER))
+    if owner is None or waiting.arrival is None:
+        raise SnapshotError("the allocation of a waiting order lacks its owner or its arrival")
+    waiting.arrival.allocations.by_owner[owner.number] = Allocation(
+        owner,
+        i32_at(value, offset + records.ALLOCATION_FILLS),
+        read_i64_le(value, offset + records.ALLOCATION_LOTS),
+        read_i64_le(value, offset + records.ALLOCATION_CASH),
+    )
+
+
+def load_house(state: State, value: bytes) -> None:
+    """Load the HOUSE record."""
+    house = state.parlays.house
+    house.account = i32_at(value, records.HOUSE_ACCOUNT)
+    house.schedule = i32_at(value, records.HOUSE_SCHEDULE)
+    house.most_open = i32_at(value, records.HOUSE_MOST_OPEN)
+    house.open = i32_at(value, records.HOUSE_OPEN)
+    house.created = read_i64_le(value, records.HOUSE_CREATED)
+    house.deleted_events = read_i64_le(value, records.HOUSE_DELETED_EVENTS)
+    if state.account(house.account) is None or state.schedule(house.schedule) is None:
+        raise SnapshotError("the house's account or fee schedule is missing")
+    house.page = state.parlays.house_table.put(0, house)
+    state.writer.public_count += house.deleted_events
+    state.writer.parlay_count += house.deleted_events
+
+
+def load_parlay(state: State, value: bytes, offset: i64) -> None:
+    """Load a PARLAY record."""
+    market = market_of(state, i32_at(value, offset + records.PARLAY_PARLAY))
+    account = state.account(i32_at(value, offset + records.PARLAY_ACCOUNT))
+    house = state.account(i32_at(value, offset + records.PARLAY_HOUSE))
+    is_counted = 0 <= market.number - terms.FIRST_PARLAY < state.parlays.house.created
+    if account is None or house is None or not is_counted or market.rules.schedule.number == 0:
+        raise SnapshotError("a parlay's account, house or rules are missing")
+    start = offset + records.PARLAY_LEGS
+    parlay = Parlay(market, account, house, value[start : start + LEGS_SIZE])
+    parlay.state = i32_at(value, offset + records.PARLAY_STATE)
+    parlay.price = i32_at(value, offset + records.PARLAY_PRICE)
+    parlay.lots = read_i64_le(value, offset + records.PARLAY_LOTS)
+    parlay.placed_ns = read_i64_le(value, offset + records.PARLAY_PLACED)
+    parlay.order_id = read_i64_le(value, offset + records.PARLAY_ORDER_ID)
+    parlay.order_price = i32_at(value, offset + records.PARLAY_ORDER_PRICE)
+    parlay.final_price = i32_at(value, offset + records.PARLAY_FINAL_PRICE)
+    state.parlays.add(parlay)
+    state.writer.parlay_count += market.stream_sequence
+    if market.is_settled:
+        market.positions.reverse()
+
+
+def load_archive(state: State, kind: i64, page: i64, value: bytes) -> None:
+    """Load one page; the markets and events that are not archived were loaded before."""
+    archive = state.archive
+    if kind == records.ARCHIVE:
+        state.registers.widest_event = read_i64_le(value, records.ARCHIVE_WIDEST_EVENT)
+        archive.note_widest(state.registers.widest_event)
+        return
+    table = archive.events if kind == records.ARCHIVED_EVENT else archive.markets
+    last: i64 = 0
+    offset: i64 = 0
+    while offset < len(value):
+        number = i32_at(value, offset)
+        if number <= last or number >> records.PAGE_SHIFT != page:
+            raise SnapshotError("an archived record is not in its place")
+        if kind == records.ARCHIVED_EVENT:
+            index_event(state, number, value, offset)
+        else:
+            index_market(state, number, value, offset)
+        last = number
+        offset += table.size
+    table.put(last, value)
+
+
+def index_event(state: State, number: i64, value: bytes, offset: i64) -> None:
+    """Index an ARCHIVED_EVENT record."""
+    if number > state.treasury.events or state.event(number) is not None:
+        raise SnapshotError("an archived event has no number of its own")
+    key = read_i64_le(value, offset + records.ARCHIVED_EVENT_KEY)
+    if key != 0:
+        state.life_pages.events_by_key.add(key, number)
+
+
+def index_market(state: State, number: i64, value: bytes, offset: i64) -> None:
+    """Index an ARCHIVED_MARKET record."""
+    if number > state.treasury.markets or state.market(number) is not None:
+        raise SnapshotError("an archived market has no number of its own")
+    if state.schedule(i32_at(value, offset + records.ARCHIVED_MARKET_SCHEDULE)) is None:
+        raise SnapshotError("an archived market's fee schedule is missing")
+    of_event = i32_at(value, offset + records.ARCHIVED_MARKET_EVENT)
+    state.archive.markets_by_event.add(of_event, number)
+    event = state.event(of_event)
+    if event is not None:  # Its record counts the archived markets as settled.
+        event.archived += 1
+        event.settled -= 1
+    key = read_i64_le(value, offset + records.ARCHIVED_MARKET_KEY)
+    if key != 0:
+        state.life_pages.markets_by_key.add(key, number)
+    sequence = read_i64_le(value, offset + records.ARCHIVED_MARKET_STREAM_SEQUENCE)
+    state.writer.public_count += sequence
+    state.archive.stream_events += sequence

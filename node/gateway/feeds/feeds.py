@@ -9,9 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.domain.role_table import READ_EVERYTHING
 from quorumbook.node.gateway import budgets
-from quorumbook.node.gateway.feeds.initial_book import InitialBook
-from quorumbook.node.gateway.feeds.initial_depth import InitialDepth
-from quorumbook.node.gateway.feeds.initial_orders import InitialOrders
+from quorumbook.node.gateway.feeds.initial_book import InitialBook, InitialDepth, InitialOrders
 from quorumbook.node.gateway.feeds.private_stream import PrivateStream
 from quorumbook.node.gateway.feeds.public_stream import PublicStream
 from quorumbook.node.gateway.feeds.public_writes import PublicWrites

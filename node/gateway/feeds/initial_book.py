@@ -5,6 +5,10 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Final, Protocol
 
+from quorumbook.node.domain.records import LEVEL_SIZE
+from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.book_orders import book_frames
+from quorumbook.node.protocol.encoding import encode_depth_levels
 from quorumbook.node.protocol.event_routes import route_key
 from quorumbook.node.protocol.refusals import STREAM_UNKNOWN
 
@@ -21,6 +25,7 @@ if TYPE_CHECKING:
 
 _BYTES_WORTH_A_WRITE: Final = 4_096
 """Number of bytes of a book that take about as long to read as one write."""
+LEVELS_PER_FRAME: Final = 4_000
 
 
 class FeedHost(Protocol):
@@ -121,3 +126,47 @@ class InitialBook(ABC):
     @abstractmethod
     def _send(self) -> int:
         """Send it, and return how many bytes were read for that."""
+
+
+class InitialDepth(InitialBook):
+    """Sends the depth of a market after the confirmation, in as few frames as possible.
+
+    It is sent again if the client reads too slowly for the changes, which are then skipped.
+    """
+
+    def go_live(self) -> None:
+        """Send the book's changes from the next group on, as long as the client keeps up."""
+        self._feeds.go_live(self._connection, self._key, self._skip)
+
+    def _skip(self) -> None:
+        self._feeds.restart_stream(self._connection, self._key, self)
+
+    def _send(self) -> int:
+        wanted, view = self._wanted, self._feeds.view
+        depth = view.depth(wanted.stream)
+        # `write` has checked that the market exists.
+        assert depth is not None
+        self._feeds.announce(self._connection, wanted, view.log_index, depth.stream_sequence)
+        size = LEVELS_PER_FRAME * LEVEL_SIZE
+        start = 0
+        more = True
+        while more:
+            levels = depth.levels[start : start + size]
+            start += size
+            more = start < len(depth.levels)
+            frame = encode_depth_levels(
+                wanted.request, wanted.stream, more, view.log_index, depth.stream_sequence, levels
+            )
+            self._connection.send(frame)
+        return len(depth.levels)
+
+
+class InitialOrders(InitialBook):
+    """Order by order."""
+
+    def _send(self) -> int:
+        view, market = self._feeds.view, self._wanted.stream
+        sequence = view.stream_sequence(messages.ORDERS, market) or 0
+        frames = book_frames(market, view.log_index, 0, sequence, view.queue(market))
+        self._connection.send(frames)
+        return len(frames)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from quorumbook.node.domain.events import EVENT_STREAM_SEQUENCE
 from quorumbook.node.gateway.budgets import QUERY_US, SEARCH_US
 from quorumbook.node.gateway.feeds.archive_replay import ArchiveReplay
-from quorumbook.node.gateway.feeds.initial_depth import InitialDepth
+from quorumbook.node.gateway.feeds.initial_book import InitialDepth
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.event_routes import select_events
 from quorumbook.node.protocol.fields import field_i64
