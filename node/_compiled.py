@@ -22,13 +22,13 @@ _IN_CONSENSUS = (
     *("raft.peer_progress", "raft.peer_rules", "raft.raft_guard", "raft.read_index"),
     *("raft.send_window", "raft.spare_followers", "raft.voters", "raft.election_backoff"),
     *("backpressure", "read_barriers", "replica", "replica_stats"),
-    *("journal.synced_position", "log_group", "tick_schedule"),
+    *("journal.synced_position", "log_entry", "tick_schedule"),
 )
 OTHER_FILES = (
     *("gateway/backpressure.py", "gateway/command_pacing.py", "gateway/command_queue.py"),
     *("gateway/idle_timer.py", "gateway/reply_router.py", "gateway/signature_count.py"),
     *("storage/event_journal.py", "telemetry/histogram.py", "telemetry/stages.py"),
-    *("entry_spacing.py", "garbage_collection.py", "group_size.py", "machine.py", "proposer.py"),
+    *("entry_spacing.py", "garbage_collection.py", "entry_size.py", "machine.py", "proposer.py"),
     *("round_robin.py", "stall_notice.py", "verifier_threads.py"),
 )
 """The Makefile reads these names, so that it compiles again after a change."""

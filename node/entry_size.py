@@ -1,4 +1,4 @@
-"""Keeps the leader's groups small while large ones would take too long to apply."""
+"""Keeps the leader's entries small while large ones would take too long to apply."""
 
 from collections.abc import Callable
 from typing import Final
@@ -6,11 +6,11 @@ from typing import Final
 from quorumbook.node.machine import Machine
 
 LONG_NS: Final = 50_000_000
-"""Longest processor time for a group. Peers elect another leader after a few times this long."""
+"""Longest processor time for an entry. Peers elect another leader after a few times this long."""
 SHORT_NS: Final = 20_000_000
-"""Target time of groups after a slow one."""
+"""Target time of entries after a slow one."""
 DOUBLING_NS: Final = 250_000_000
-"""A reduced size doubles this often, unless groups exceed their target time."""
+"""A reduced size doubles this often, unless entries exceed their target time."""
 LEAST_BYTES: Final = 4_096
 SNAPSHOT_BYTES: Final = 49_152
 """The size just after a large snapshot has begun, when each command may have to copy records."""
@@ -18,8 +18,8 @@ MANY_PAGES: Final = 2_000
 """To copy fewer takes about `LONG_NS` at most."""
 
 
-class GroupSize:
-    """Decides the largest size of the next group."""
+class EntrySize:
+    """Decides the largest size of the next entry."""
 
     def __init__(self, machine: Machine, now_ns: Callable[[], int]) -> None:
         """Follow what `machine` applies. `now_ns` is the monotonic clock."""
@@ -29,7 +29,7 @@ class GroupSize:
         self._since_ns = 0
 
     def next(self, max_bytes: int, in_flight: int) -> int:
-        """Return it, while `in_flight` groups are proposed and not applied."""
+        """Return it, while `in_flight` entries are proposed and not applied."""
         room = self._recovered(max_bytes)
         # Some commands cause a hundred times the usual work, such as conversions among outcomes.
         took_ns, size = self._machine.stages.take_slowest()
@@ -49,11 +49,11 @@ class GroupSize:
         return min(max_bytes, self._reduced_bytes << doublings or max_bytes)
 
     def _meets_large_snapshot(self, bytes_before: int) -> bool:
-        """Return whether one is running, or a group in flight may begin one."""
+        """Return whether one is running, or an entry in flight may begin one."""
         state = self._machine.venue.state
         if self._machine.frozen_pages >= MANY_PAGES:
             return True
         return (
             len(state.pages.dirty) >= MANY_PAGES
-            and state.checkpoint_bytes + bytes_before >= self._machine.checkpoint_interval
+            and state.bytes_since_snapshot + bytes_before >= self._machine.snapshot_interval
         )

@@ -1,6 +1,6 @@
 """What the log drives.
 
-The venue, its events and replies, and the checkpoints that the log calls for.
+The venue, its events and replies, and the snapshots that the log calls for.
 """
 
 import os
@@ -12,22 +12,22 @@ from typing import Final, NamedTuple, NoReturn
 
 import structlog
 
+from quorumbook.node.domain.entries import ENTRY_COUNT, ENTRY_STAMP
 from quorumbook.node.domain.genesis import newer_rules
-from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
-from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
-from quorumbook.node.engine.snapshot.interval import checkpoint_interval
+from quorumbook.node.engine.snapshot.encoder import Snapshot
+from quorumbook.node.engine.snapshot.interval import snapshot_interval
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.garbage_collection import COMMANDS_A_COLLECTION, COMMANDS_NEVER_SCANNED
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.errors import NewerVersionError
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
+from quorumbook.node.storage.snapshotter import Snapshotter
 from quorumbook.node.telemetry.stages import StageClock
 from quorumbook.node.verifier_threads import VerifierThreads
 
 EXIT_FAILED: Final = 70
 DIGESTS_KEPT: Final = 8_192
-"""Number of groups whose chain digests are kept for comparison with the peers."""
+"""Number of entries whose chain digests are kept for comparison with the peers."""
 
 _CLAIM_SECONDS: Final = 5.0
 """Time without a differing digest after which a peer agrees again.
@@ -69,7 +69,7 @@ class MachineOwner(NamedTuple):
     """Gets the replies and the events of each entry."""
     confirm: Callable[[Venue, bytes], None]
     """Gets each entry that was applied, last of all."""
-    describe: Callable[[Checkpoint], SnapshotMeta]
+    describe: Callable[[Snapshot], SnapshotMeta]
     reload: Callable[[], Venue]
     """Returns the state of the stored snapshot."""
     on_replaced: Callable[[], None]
@@ -82,14 +82,14 @@ class MachineOwner(NamedTuple):
 class Machine:
     """The state machine that the log drives.
 
-    It applies groups, publishes the results, and starts checkpoints.
+    It applies entries, publishes the results, and starts snapshots.
     """
 
     def __init__(
         self,
         venue: Venue,
         events: EventJournal,
-        checkpointer: Checkpointer,
+        snapshotter: Snapshotter,
         stages: StageClock,
         owner: MachineOwner,
         *,
@@ -116,34 +116,34 @@ class Machine:
         self.replacing_state = collector.replacing_state
         self._uncollected_commands = 0
         self._events = events
-        self._checkpointer = checkpointer
+        self._snapshotter = snapshotter
         self._commands_at_freeze = 0
         self._stop = stop
         self._digests: list[tuple[int, bytes]] = [(-1, b"")] * DIGESTS_KEPT
 
-    def apply(self, index: int, term: int, group: bytes) -> None:
-        """Apply the committed group at `index`; the process ends if that fails."""
+    def apply(self, index: int, term: int, entry: bytes) -> None:
+        """Apply the committed entry at `index`; the process ends if that fails."""
         del term
         try:
-            self._apply(index, group)
+            self._apply(index, entry)
         except BaseException as error:  # noqa: BLE001 - fail-stop: an exception here means that we are wrong
-            self._stop("apply_failed", error, index=index, group_bytes=len(group))
+            self._stop("apply_failed", error, index=index, group_bytes=len(entry))
 
-    def _apply(self, index: int, group: bytes) -> None:
+    def _apply(self, index: int, entry: bytes) -> None:
         venue, stages = self.venue, self.stages
-        stamp_ns = int.from_bytes(group[GROUP_STAMP : GROUP_STAMP + 8], "little")
-        count = int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little")
-        stages.committed(stamp_ns, count, len(group))
+        stamp_ns = int.from_bytes(entry[ENTRY_STAMP : ENTRY_STAMP + 8], "little")
+        count = int.from_bytes(entry[ENTRY_COUNT : ENTRY_COUNT + 4], "little")
+        stages.committed(stamp_ns, count, len(entry))
         if self.verifier_threads is not None and venue.requires_signatures:
-            self.verifier_threads.prepare(venue, group)
-        self.before_entry(venue, group)
+            self.verifier_threads.prepare(venue, entry)
+        self.before_entry(venue, entry)
         self._uncollected_commands += count
         if self._uncollected_commands < COMMANDS_A_COLLECTION and count < COMMANDS_NEVER_SCANNED:
-            venue.apply(index, group)
+            venue.apply(index, entry)
         else:
             self._uncollected_commands = 0
             with self.keeping_new_objects():
-                venue.apply(index, group)
+                venue.apply(index, entry)
         stages.applied()
         if venue.state.unknown_rules:
             raise NewerVersionError(newer_rules(venue.state.unknown_rules))
@@ -153,61 +153,61 @@ class Machine:
         self.publish(venue.replies, events)
         stages.replied()
         if self.audit is not None:
-            self.audit(venue, group)
+            self.audit(venue, entry)
         if self.trace is not None:
             self.trace(venue)
-        if venue.checkpoint_due:
-            self._begin_checkpoint()
-        self.confirm(venue, group)
+        if venue.snapshot_due:
+            self._begin_snapshot()
+        self.confirm(venue, entry)
 
     @property
     def frozen_pages(self) -> int:
-        """The number of pages in a checkpoint that commands may still have to copy, or 0.
+        """The number of pages in a snapshot that commands may still have to copy, or 0.
 
         After half as many commands, the pages that many records share have been copied.
         """
-        pages = self._checkpointer.frozen_pages
+        pages = self._snapshotter.frozen_pages
         return pages if self.venue.state.commands - self._commands_at_freeze < pages // 2 else 0
 
     @property
-    def checkpoint_interval(self) -> int:
-        """The bytes of log between two checkpoints, for the state as it is now."""
-        return checkpoint_interval(self.venue.state)
+    def snapshot_interval(self) -> int:
+        """The bytes of log between two snapshots, for the state as it is now."""
+        return snapshot_interval(self.venue.state)
 
     def log_share(self) -> float:
-        """Return how far the log is on its way to the next checkpoint, from 0 to 1."""
-        return self.venue.state.checkpoint_bytes / self.checkpoint_interval
+        """Return how far the log is on its way to the next snapshot, from 0 to 1."""
+        return self.venue.state.bytes_since_snapshot / self.snapshot_interval
 
-    def begin_extra_checkpoint(self) -> None:
-        """Begin a checkpoint that the log has not called for, unless one is running."""
-        if not self._checkpointer.busy:
-            self._begin_checkpoint()
-        self._checkpointer.hurry()  # Another node waits for it, or will ask again.
+    def begin_extra_snapshot(self) -> None:
+        """Begin a snapshot that the log has not called for, unless one is running."""
+        if not self._snapshotter.busy:
+            self._begin_snapshot()
+        self._snapshotter.hurry()  # Another node waits for it, or will ask again.
 
-    def _begin_checkpoint(self) -> None:
+    def _begin_snapshot(self) -> None:
         self._commands_at_freeze = self.venue.state.commands
-        if self._checkpointer.busy:
+        if self._snapshotter.busy:
             log.warning(
                 "checkpoint_delayed",
                 index=self.venue.log_index,
                 reason="the last one is still being written",
             )
-            self._checkpointer.owe(self._begin_checkpoint)
+            self._snapshotter.owe(self._begin_snapshot)
             return
         self._events.snapshot_begun()
-        self._checkpointer.begin(self.venue.freeze(), self.describe)
+        self._snapshotter.begin(self.venue.freeze(), self.describe)
 
     def digest_at(self, index: int) -> bytes | None:
-        """Return the chain digest of the group at `index`; None when unknown or no longer kept."""
+        """Return the chain digest of the entry at `index`; None when unknown or no longer kept."""
         if index >= self.venue.log_index:
-            return self.venue.digest  # The entry after the last group is a leader's first entry.
+            return self.venue.digest  # After the last commands comes a leader's first entry.
         kept, digest = self._digests[index % DIGESTS_KEPT]
         return digest if kept == index else None
 
     def restore_from(self, snapshot_file: Path) -> None:
         """Load the state of the snapshot that consensus has just installed."""
         del snapshot_file  # It has replaced ours, and is read from there.
-        self._checkpointer.abandon()
+        self._snapshotter.abandon()
         with self.replacing_state():
             self.venue = self.reload()
         self._events.restart(self.venue.log_index)

@@ -13,16 +13,15 @@ from quorumbook.node.gateway.command_queue import CommandQueue
 from quorumbook.node.gateway.counters import GatewayCounters
 from quorumbook.node.machine import Machine
 from quorumbook.node.protocol.refusals import Refusal
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_store import SnapshotStore
+from quorumbook.node.storage.snapshotter import Snapshotter
 from quorumbook.node.telemetry.histogram import Histogram
 from quorumbook.node.telemetry.limit_use import limits_in_use
 from quorumbook.node.telemetry.readings import (
     KILL_SWITCH,
     SETTLERS_SILENT,
     Build,
-    CheckpointReading,
     ConfirmationReading,
     ConsensusReading,
     GatewayReading,
@@ -32,6 +31,7 @@ from quorumbook.node.telemetry.readings import (
     Readings,
     RulesReading,
     SetupReading,
+    SnapshotReading,
     VenueReading,
 )
 
@@ -64,7 +64,7 @@ class NodeStatus:
         counters: GatewayCounters,
         command_queue: CommandQueue,
         events: EventJournal,
-        checkpointer: Checkpointer,
+        snapshotter: Snapshotter,
         store: SnapshotStore,
         others: OtherReadings,
         now: Callable[[], float],
@@ -78,7 +78,7 @@ class NodeStatus:
         self._counters = counters
         self._command_queue = command_queue
         self._events = events
-        self._checkpointer = checkpointer
+        self._snapshotter = snapshotter
         self._store = store
         self._others = others
         self._orders_counted = 0
@@ -91,21 +91,21 @@ class NodeStatus:
         return Readings(
             self._build,
             self._standing(),
-            self._checkpoint(),
+            self._snapshot(),
             self._venue(),
             self._gateway(),
             self._consensus(),
             {
                 **stages.histograms,
-                "group_commands": stages.group_commands,
-                "group_bytes": stages.group_bytes,
+                "group_commands": stages.entry_commands,
+                "group_bytes": stages.entry_bytes,
                 "fsync": Histogram.of(stats.flush_ns_buckets, stats.flush_ns),
-                "checkpoint": self._checkpointer.duration,
-                "checkpoint_pause": self._checkpointer.pauses,
+                "checkpoint": self._snapshotter.duration,
+                "checkpoint_pause": self._snapshotter.pauses,
             },
             self._events.size_bytes,
             self._events.oldest_index,
-            self._checkpointer.pause_ns_max,
+            self._snapshotter.pause_ns_max,
             self._others.certificates(),
             self._others.disk_free_bytes(),
             self._others.diverged_peers(),
@@ -141,11 +141,11 @@ class NodeStatus:
             replica.recovering,
         )
 
-    def _checkpoint(self) -> CheckpointReading:
-        latest, interval = self._store.latest(), self._machine.checkpoint_interval
+    def _snapshot(self) -> SnapshotReading:
+        latest, interval = self._store.latest(), self._machine.snapshot_interval
         if latest is None:
-            return CheckpointReading(interval_bytes=interval)
-        return CheckpointReading(
+            return SnapshotReading(interval_bytes=interval)
+        return SnapshotReading(
             latest.index, latest.state_digest.hex(), latest.ledger_digest.hex(), interval
         )
 
@@ -224,7 +224,7 @@ class NodeStatus:
         replica = self._replica
         return ConsensusReading(
             replica.stats.campaigns,
-            replica.stats.groups_proposed,
+            replica.stats.entries_proposed,
             replica.journal.bytes,
             replica.first_index,
             replica.peer_lag,

@@ -114,7 +114,7 @@ class ProgressWatch:
         self._applied_index = replica.applied_index
         is_idle = replica.applied_index == replica.last_index
         if replica.ready:
-            works = has_applied or (is_idle and replica.backpressure.group_bytes(now) > 0)
+            works = has_applied or (is_idle and replica.backpressure.entry_bytes(now) > 0)
         else:
             works = (has_applied or is_idle) and replica.is_state_newer_than(self._current_seconds)
         if was_paused:

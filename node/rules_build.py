@@ -10,7 +10,7 @@ from typing import Final
 
 from blake3 import blake3
 
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 RELEASED_RULES: Final = 8
 """The newest rules that no later version changes. Raise it with each release, and store their logs

@@ -12,8 +12,8 @@ from typing import Any, Final
 from nacl.signing import SigningKey
 
 from quorumbook.node.domain.commands import MARKET_OPEN
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, RULES_VERSION
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, RULES_VERSION
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.connection import Connection
 from quorumbook.node.gateway.gateway import Gateway
@@ -28,7 +28,7 @@ from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
 CLUSTER_ID: Final = bytes(range(16))
 OPERATOR: Final = SigningKey(b"operator".ljust(32, b"."))
 TRADER: Final = SigningKey(b"trader".ljust(32, b"."))
-_GROUP = Struct("<ihhqii")
+_ENTRY_HEADER = Struct("<ihhqii")
 
 
 class SilentTransport(asyncio.Transport):
@@ -149,7 +149,7 @@ class SmallNode:
         assert not refusal
 
     def drop_commands(self) -> int:
-        """Forget what waits for a group; return how many commands that were."""
+        """Forget what waits for an entry; return how many commands that were."""
         count = self.gateway.command_queue.count
         self.gateway.command_queue.clear()
         return count
@@ -164,8 +164,8 @@ class SmallNode:
         self._apply(*_records(2, 1, _orders))
 
     def _apply(self, records: bytes, count: int) -> None:
-        size = GROUP_HEADER_SIZE + len(records)
-        header = _GROUP.pack(size, RULES_VERSION, 0, self.venue.stamp_ns + 1_000, count, 0)
+        size = ENTRY_HEADER_SIZE + len(records)
+        header = _ENTRY_HEADER.pack(size, RULES_VERSION, 0, self.venue.stamp_ns + 1_000, count, 0)
         self.venue.apply(self.venue.log_index + 1, header + records)
 
 

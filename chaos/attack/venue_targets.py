@@ -16,13 +16,13 @@ from quorumbook.chaos.workloads.knowledge import Knowledge, Placed
 from quorumbook.chaos.workloads.registry import OPERATOR, TRADER
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.domain.replies import REPLY_CODE, REPLY_SIZE
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
@@ -47,7 +47,7 @@ class AttackedVenue:
         self.next_sequence = 1
         self.executed: list[tuple[int, bytes]] = []
         opening = encode_session_open(OPERATOR_KEY, _WINDOW, bytes(32), bytes(64))
-        self.venue.apply(1, build_group([opening], 1, STAMP_NS))
+        self.venue.apply(1, build_entry([opening], 1, STAMP_NS))
         for frame in setup_commands():
             if self.say(frame):
                 raise BrokenPromiseError("a setup command was refused")
@@ -63,7 +63,7 @@ class AttackedVenue:
         stamp_ns = stamp_ns or self.venue.stamp_ns + 1_000
         due_ns = self.venue.next_due_ns
         by_itself = self.venue.work_pending or 0 < due_ns <= stamp_ns
-        self.apply(build_group([SESSION + frame], 1, stamp_ns))
+        self.apply(build_entry([SESSION + frame], 1, stamp_ns))
         session = self.venue.session(1)
         assert session is not None
         self.next_sequence = session.next_sequence
@@ -92,9 +92,9 @@ class AttackedVenue:
 
     def advance_time(self, stamp_ns: int) -> None:
         """Run everything that is due by then, and the background jobs."""
-        self.apply(build_group([], 1, stamp_ns))
+        self.apply(build_entry([], 1, stamp_ns))
         while self.venue.work_pending:
-            self.apply(build_group([], 1, stamp_ns))
+            self.apply(build_entry([], 1, stamp_ns))
 
     def apply(self, group: bytes) -> None:
         """Apply one entry."""
@@ -192,12 +192,12 @@ def valid_entries() -> list[bytes]:
     """Return entries as a leader proposes them: of one command and of many."""
     random = Random("entries for the venue")
     frames = valid_commands()
-    entries = [build_group([], 0, STAMP_NS)]
+    entries = [build_entry([], 0, STAMP_NS)]
     for count in (1, 2, 5, 20):
         for _ in range(_DRAWS):
             chosen = random.choices(frames, k=count)
-            entries.append(build_group([SESSION + one for one in chosen], count, STAMP_NS))
-    assert all(len(entry) >= GROUP_HEADER_SIZE for entry in entries)
+            entries.append(build_entry([SESSION + one for one in chosen], count, STAMP_NS))
+    assert all(len(entry) >= ENTRY_HEADER_SIZE for entry in entries)
     return entries
 
 

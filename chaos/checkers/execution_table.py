@@ -83,7 +83,7 @@ class Execution(NamedTuple):
 
 
 class ExecutionTable:
-    """The executed commands of a log, by session; feed it every group with its replies."""
+    """The executed commands of a log, by session; feed it every entry with its replies."""
 
     def __init__(self, start_index: int = 0) -> None:
         """Start after `start_index`: earlier executions are unknown."""
@@ -94,12 +94,12 @@ class ExecutionTable:
         self.retries = 0
         self._executed = 0
 
-    def feed(self, index: int, group: bytes, replies: bytes) -> None:
-        """Record the commands that the group at `index` executed, and check repeated ones."""
-        self.feed_records(index, list(records_of(group)), list(replies_of(replies)))
+    def feed(self, index: int, entry: bytes, replies: bytes) -> None:
+        """Record the commands that the entry at `index` executed, and check repeated ones."""
+        self.feed_records(index, list(records_of(entry)), list(replies_of(replies)))
 
     def feed_records(self, index: int, records: list[LogRecord], replies: list[LogReply]) -> None:
-        """Do the same, with the group's records and replies given."""
+        """Do the same, with the entry's records and replies given."""
         self.last_index = index
         if len(records) != len(replies):
             self.findings.add(

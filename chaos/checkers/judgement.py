@@ -38,7 +38,7 @@ from quorumbook.chaos.checkers.window import ask_again
 from quorumbook.chaos.history import Operation, read_history
 from quorumbook.chaos.report.run_report import Operations
 from quorumbook.node.audit.directory import NodeData
-from quorumbook.node.audit.replay import GROUP_KIND, Replay, StateDigests
+from quorumbook.node.audit.replay import COMMANDS_KIND, Replay, StateDigests
 from quorumbook.node.audit.verify import UNREPLAYABLE
 from quorumbook.node.domain.genesis import Genesis
 
@@ -184,7 +184,7 @@ class _Trial:
         for entry in node.entries:
             while stops and stops[-1] < entry.index:
                 self._stop(replay.audit, stops.pop())
-            if entry.kind == GROUP_KIND and entry.index > replay.index:
+            if entry.kind == COMMANDS_KIND and entry.index > replay.index:
                 answers.before(entry.index, replay)
                 written, events = replay.apply(entry.index, entry.payload)
                 records, replies = list(records_of(entry.payload)), list(replies_of(written))

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from struct import Struct
 from typing import Final, NamedTuple
 
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, GROUP_LENGTH
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, ENTRY_LENGTH
 from quorumbook.node.domain.replies import REPLY_SIZE
 
 _LENGTH: Final = Struct("<i")
@@ -18,7 +18,7 @@ assert _REPLY.size == REPLY_SIZE
 
 
 class LogRecord(NamedTuple):
-    """One command in the log; `offset` is the offset of its session number in the group."""
+    """One command in the log; `offset` is the offset of its session number in the entry."""
 
     session: int
     sequence: int
@@ -42,24 +42,24 @@ class LogReply(NamedTuple):
     filled: int
 
 
-def records_of(group: bytes) -> Iterator[LogRecord]:
-    """Yield the records of `group` in order; one that does not fit ends it, as for the venue."""
-    end = len(group)
-    if end < GROUP_HEADER_SIZE:
+def records_of(entry: bytes) -> Iterator[LogRecord]:
+    """Yield the records of `entry` in order; one that does not fit ends it, as for the venue."""
+    end = len(entry)
+    if end < ENTRY_HEADER_SIZE:
         return
-    length = _LENGTH.unpack_from(group, GROUP_LENGTH)[0]
-    if GROUP_HEADER_SIZE <= length <= end:
+    length = _LENGTH.unpack_from(entry, ENTRY_LENGTH)[0]
+    if ENTRY_HEADER_SIZE <= length <= end:
         end = length
-    offset = GROUP_HEADER_SIZE
+    offset = ENTRY_HEADER_SIZE
     while offset + _RECORD.size <= end:
-        session, _, size, _, _, sequence = _RECORD.unpack_from(group, offset)
+        session, _, size, _, _, sequence = _RECORD.unpack_from(entry, offset)
         start = offset + _FRAME
         if size < _SMALLEST_FRAME or start + size > end:
             return
-        yield LogRecord(session, sequence, group[start : start + size], offset)
+        yield LogRecord(session, sequence, entry[start : start + size], offset)
         offset = start + size
 
 
 def replies_of(replies: bytes) -> Iterator[LogReply]:
-    """Yield the reply frames that a venue wrote for one group."""
+    """Yield the reply frames that a venue wrote for one entry."""
     return map(LogReply._make, _REPLY.iter_unpack(replies))

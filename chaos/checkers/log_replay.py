@@ -6,12 +6,12 @@ from quorumbook.node.audit.replay import Replay
 from quorumbook.node.domain.genesis import Genesis
 
 Log = Iterable[tuple[int, bytes]]
-"""Committed groups with their indexes, oldest first. Entries without a group are left out."""
+"""Committed entries with their indexes, oldest first. Entries without commands are left out."""
 Pages = Iterable[tuple[bytes, bytes]]
 
 
 class LogReplay:
-    """One venue, from genesis or from a snapshot's pages, fed one group at a time."""
+    """One venue, from genesis or from a snapshot's pages, fed one entry at a time."""
 
     def __init__(self, genesis: Genesis, pages: Pages | None = None) -> None:
         """Start before the first entry, or at a snapshot. Raises SnapshotError for wrong pages."""
@@ -20,7 +20,7 @@ class LogReplay:
 
     @property
     def index(self) -> int:
-        """Return the index of the last group applied."""
+        """Return the index of the last entry applied."""
         return self._venue.log_index
 
     @property
@@ -28,10 +28,10 @@ class LogReplay:
         """Return the chain digest as of `index`."""
         return self._venue.digest
 
-    def apply(self, index: int, group: bytes) -> tuple[bytes, bytes]:
-        """Apply the group at `index`; return its replies and its events.
+    def apply(self, index: int, entry: bytes) -> tuple[bytes, bytes]:
+        """Apply the entry at `index`; return its replies and its events.
 
         Raises InvariantError when the venue contradicts itself.
         """
-        self._venue.apply(index, group)
+        self._venue.apply(index, entry)
         return self._venue.replies, self._venue.events

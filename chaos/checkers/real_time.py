@@ -13,17 +13,17 @@ from quorumbook.chaos.checkers.execution_table import NEVER, ExecutionTable
 from quorumbook.chaos.checkers.finding import REAL_TIME, Findings
 
 _POSITION_BITS: Final = 20
-"""Enough for the records of the largest group: 8 MiB, 24 bytes each."""
+"""Enough for the records of the largest entry: 8 MiB, 24 bytes each."""
 _BEHIND_ALL: Final = (1 << _POSITION_BITS) - 1
 
 
 def place_of(index: int, position: int) -> int:
-    """Return the position of the record at `position` of the group at `index`, as one number."""
+    """Return the position of the record at `position` of the entry at `index`, as one number."""
     return index << _POSITION_BITS | position
 
 
 def place_after(index: int) -> int:
-    """Return the position after everything in the group at `index`, which is that of a read."""
+    """Return the position after everything in the entry at `index`, which is that of a read."""
     return index << _POSITION_BITS | _BEHIND_ALL
 
 

@@ -18,7 +18,7 @@ _NOBODY: Final = (0x7FFF_FFFF).to_bytes(4, "little")
 
 
 class RetryEffect:
-    """Runs a second venue without the retries, and compares both after each group."""
+    """Runs a second venue without the retries, and compares both after each entry."""
 
     def __init__(self, blanked: LogReplay) -> None:
         """Compare with `blanked`, a venue of its own that starts where the log does."""
@@ -28,30 +28,30 @@ class RetryEffect:
         self._differs = False
         self.findings = Findings()
 
-    def feed(self, index: int, group: bytes, replies: bytes, events: bytes) -> None:
-        """Compare the result of the group at `index` with its result without retries."""
-        records, answers = list(records_of(group)), list(replies_of(replies))
-        self.feed_records(index, group, records, answers, events)
+    def feed(self, index: int, entry: bytes, replies: bytes, events: bytes) -> None:
+        """Compare the result of the entry at `index` with its result without retries."""
+        records, answers = list(records_of(entry)), list(replies_of(replies))
+        self.feed_records(index, entry, records, answers, events)
 
     def feed_records(
         self,
         index: int,
-        group: bytes,
+        entry: bytes,
         records: list[LogRecord],
         replies: list[LogReply],
         events: bytes,
     ) -> None:
-        """Do the same, with the group's records and replies given."""
+        """Do the same, with the entry's records and replies given."""
         if self._differs:
             return  # Everything after the first difference may differ too.
         retries = _in_whole_writes(records, self._retries(records, replies))
         if retries:
-            blank = bytearray(group)
+            blank = bytearray(entry)
             for position in retries:
                 at = records[position].offset
                 blank[at : at + len(_NOBODY)] = _NOBODY
-            group = bytes(blank)
-        blank_replies, blank_events = self._blanked.apply(index, group)
+            entry = bytes(blank)
+        blank_replies, blank_events = self._blanked.apply(index, entry)
         self.findings.add_checked("retries blanked", len(retries))
         if blank_events != events:
             self._differs = True
@@ -70,7 +70,7 @@ class RetryEffect:
                 return
 
     def _retries(self, records: list[LogRecord], replies: list[LogReply]) -> set[int]:
-        """Return which of the group's records are retries."""
+        """Return which of the entry's records are retries."""
         retries = set()
         for position, (record, reply) in enumerate(zip(records, replies, strict=False)):
             if record.session == 0 or reply.code in UNSTORED:

@@ -23,20 +23,20 @@ def check_sequence_order(
 ) -> Findings:
     """Return the errors in `history`, compared with the committed `log`.
 
-    `pages` is the snapshot after which the log starts, None for a log from genesis. Groups up to
+    `pages` is the snapshot after which the log starts, None for a log from genesis. Entries up to
     the snapshot are skipped. Both the log and the history are read once.
     """
     kept = None if pages is None else list(pages)
     replay = LogReplay(genesis, kept)
     effect = RetryEffect(LogReplay(genesis, kept))
     table = ExecutionTable(replay.index)
-    for index, group in log:
+    for index, entry in log:
         if index <= replay.index:
             continue
-        written, events = replay.apply(index, group)
-        records, replies = list(records_of(group)), list(replies_of(written))
+        written, events = replay.apply(index, entry)
+        records, replies = list(records_of(entry)), list(replies_of(written))
         table.feed_records(index, records, replies)
-        effect.feed_records(index, group, records, replies, events)
+        effect.feed_records(index, entry, records, replies, events)
     check = AcknowledgementCheck(table)
     check.take(history)
     findings = conclude(check, table)
@@ -51,7 +51,7 @@ def conclude(
 ) -> Findings:
     """Return all findings once the log and the history were read.
 
-    `last_index` is the end of the log, including entries without a group; None if it is unknown.
+    `last_index` is the end of the log, including entries without commands; None if it is unknown.
     """
     check.finish()
     findings = Findings()

@@ -12,11 +12,11 @@ from quorumbook.chaos.checkers.log_record import LogReply, replies_of
 from quorumbook.chaos.checkers.log_replay import LogReplay
 from quorumbook.chaos.history import Operation
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, RULES_VERSION
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, RULES_VERSION
 
 _HEADER: Final = Struct("<ihhqii")
 _RECORD_HEAD: Final = Struct("<ii")
-_RECORDS_PER_GROUP: Final = 4_096
+_RECORDS_PER_ENTRY: Final = 4_096
 
 
 def ask_again(operations: Iterable[Operation], venue: LogReplay) -> Findings:
@@ -37,12 +37,12 @@ def _answers(
     ordered: list[Operation], venue: LogReplay
 ) -> Iterator[tuple[list[Operation], list[LogReply]]]:
     shard = venue.audit.venue.genesis.shard
-    for start in range(0, len(ordered), _RECORDS_PER_GROUP):
-        asked = ordered[start : start + _RECORDS_PER_GROUP]
+    for start in range(0, len(ordered), _RECORDS_PER_ENTRY):
+        asked = ordered[start : start + _RECORDS_PER_ENTRY]
         body = b"".join(
             _RECORD_HEAD.pack(operation.session, 0) + operation.frame for operation in asked
         )
-        length = GROUP_HEADER_SIZE + len(body)
+        length = ENTRY_HEADER_SIZE + len(body)
         header = _HEADER.pack(
             length, RULES_VERSION, shard, venue.audit.venue.stamp_ns, len(asked), 0
         )

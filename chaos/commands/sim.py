@@ -44,7 +44,7 @@ from quorumbook.chaos.simulation.timeline import lines, run_recorded
 from quorumbook.chaos.simulation.violation_report import ViolationReporter
 from quorumbook.chaos.workloads.registry import EVERY
 from quorumbook.cluster.runtime.output.source_commit import source_commit
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 _MANY: Final = 500
 """Number of seeds from which on every fault and every invariant must have been exercised."""

@@ -154,7 +154,7 @@ CONSENSUS: Final = (
     ),
     Mutant(
         "clock-jump-of-a-leader",
-        "the leader stamps groups with its own wall clock",
+        "the leader stamps entries with its own wall clock",
         "node/consensus/raft/leader_clock.py",
         "            value = self._corrected(now, clocks)\n",
         "            value = self._wall_ns()\n",

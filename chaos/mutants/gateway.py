@@ -80,7 +80,7 @@ GATEWAY: Final = (
     ),
     Mutant(
         "feed-resumes-behind-the-group",
-        "what is left of the group in which a stream stopped is passed over",
+        "what is left of the entry in which a stream stopped is passed over",
         "node/gateway/feeds/replay.py",
         "        self._after = max(from_index - 1, 0) if self._is_single else from_index\n",
         "        self._after = from_index + (not self._is_single)\n",

@@ -99,8 +99,8 @@ JOURNAL: Final = (
         "cut-before-snapshot-is-durable",
         "the log lets go of what the snapshot has not made durable yet",
         "node/assembly.py",
-        "        index = checkpoint.log_index\n        term = self.replica.term_at(index)\n",
-        "        index = checkpoint.log_index\n        term = self.replica.term_at(index)\n"
+        "        index = snapshot.log_index\n        term = self.replica.term_at(index)\n",
+        "        index = snapshot.log_index\n        term = self.replica.term_at(index)\n"
         "        self.replica.guard._timing = __import__('dataclasses').replace(\n"
         "            self.replica.guard._timing, margin_bytes=0)\n"
         "        self.replica.snapshot_committed(index)\n",

@@ -9,11 +9,11 @@ from quorumbook.node.domain.command_types import CommandType
 
 
 class Applied(NamedTuple):
-    """One group and its results."""
+    """One entry and its results."""
 
     index: int  # type: ignore[assignment]  # a field here, not tuple's method
     term: int
-    group: bytes
+    entry: bytes
     digest: bytes
     replies: bytes
     events: bytes
@@ -23,7 +23,7 @@ class Applied(NamedTuple):
 
 
 class CommittedLog:
-    """Groups by index."""
+    """Entries by index."""
 
     def __init__(self) -> None:
         """Start empty."""
@@ -39,14 +39,14 @@ class CommittedLog:
         return True
 
     def in_order(self) -> list[Applied]:
-        """Return all groups by index."""
+        """Return all entries by index."""
         return [self.by_index[index] for index in sorted(self.by_index)]
 
     def count_accepted(self) -> dict[str, int]:
         """Return how many commands of each type were not rejected."""
         found: Counter[str] = Counter()
         for applied in self.by_index.values():
-            pairs = zip(records_of(applied.group), replies_of(applied.replies), strict=True)
+            pairs = zip(records_of(applied.entry), replies_of(applied.replies), strict=True)
             found.update(
                 CommandType(record.kind).name for record, reply in pairs if reply.code == Code.OK
             )

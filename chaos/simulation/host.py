@@ -21,7 +21,7 @@ from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.journal.journal import Flush
 from quorumbook.node.consensus.journal.journal_recovery import Entry, recover
 from quorumbook.node.consensus.recovery_marker import RECOVERING_MARKER
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.environment import Environment
 from quorumbook.node.machine import UNTOUCHED_COLLECTOR
@@ -268,7 +268,7 @@ class Host:
             self.watcher.refused_to_start(self, error)
             return
         if self.lives % 2 == self.number % 2:  # Simulated states are far too small to be paced.
-            self.node.checkpointer.large_pages = 1
+            self.node.snapshotter.large_pages = 1
         self.durable_log.forget()
         self.watcher.started(self)
         self.loop.create_task(self.node.start())

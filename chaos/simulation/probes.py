@@ -25,7 +25,7 @@ _PROMISES: Final = (Appended, Vote)
 
 
 def attach_probes(world: World, host: Host, node: Assembly) -> None:
-    """Report a starting node's roles, messages, applied groups, refusals and timestamps.
+    """Report a starting node's roles, messages, applied entries, refusals and timestamps.
 
     The node supports the rules of its host's program only.
     """
@@ -82,12 +82,12 @@ def _watch_messages(world: World, host: Host, node: Assembly) -> None:
 def _watch_applies(world: World, host: Host, node: Assembly) -> None:
     machine, apply = node.machine, node.machine.apply
 
-    def applied(index: int, term: int, group: bytes) -> None:
-        apply(index, term, group)
+    def applied(index: int, term: int, entry: bytes) -> None:
+        apply(index, term, entry)
         if host.alive:
             venue, now_ns = machine.venue, world.scheduler.now_ns
             came_to = (venue.digest, venue.replies, venue.events)
-            world.applied(host, Applied(index, term, group, *came_to, host.number, now_ns))
+            world.applied(host, Applied(index, term, entry, *came_to, host.number, now_ns))
 
     machine.apply = applied  # type: ignore[method-assign]
 

@@ -9,7 +9,7 @@ from quorumbook.chaos.simulation.host import Host, ask_to_stop, restart_host
 from quorumbook.chaos.simulation.world import World
 from quorumbook.client.client import Client
 from quorumbook.client.errors import ClientError
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 FAULTS: Final = {"upgrade": "Replace a node's program by one that supports newer trading rules."}
 """What happens in about every third seed, beside what is planned."""

@@ -15,8 +15,8 @@ from quorumbook.config import Member, NodeConfig, load_profile
 from quorumbook.config.schema import Profile, Storage
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.domain import since
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.limits import Limit
 
 PEER_PORT = 7000
@@ -29,7 +29,7 @@ _SMALL = Timing(
     chunk_bytes=4_096,
     chunk_window=3,
     margin_bytes=400,
-    group_bytes=4_096,
+    entry_bytes=4_096,
 )
 _LARGE = Timing(margin_bytes=64 << 10, probe_bytes=1 << 20)
 THIEF = SigningKey(b"a key that a thief has made".ljust(32, b"."))

@@ -174,10 +174,10 @@ class World:
     # Events of the hosts.
 
     def applied(self, host: Host, applied: Applied) -> None:
-        """Process a group that a node has applied, and compare it with a replay of the log."""
+        """Process an entry that a node has applied, and compare it with a replay of the log."""
         first = self.log.add(applied)
         if first:
-            entry = JournalEntry(applied.index, applied.term, 0, applied.group)
+            entry = JournalEntry(applied.index, applied.term, 0, applied.entry)
             try:
                 self.replay.feed([entry])
             except AssertionError as error:

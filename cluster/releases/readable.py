@@ -22,7 +22,7 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
     "client.history": "parlays revenue schema source totals",

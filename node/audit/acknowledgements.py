@@ -87,7 +87,7 @@ class AcknowledgementCheck:
             self._wanted.setdefault(acknowledgement.log_index, set()).add(name)
 
     def observe(self, index: int, replies: bytes, _events: bytes) -> None:
-        """Mark the acknowledgements that the group at `index` contains."""
+        """Mark the acknowledgements that the entry at `index` contains."""
         wanted = self._wanted.get(index)
         if wanted is None:
             return

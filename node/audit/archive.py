@@ -5,8 +5,8 @@ from pathlib import Path
 from quorumbook.node.consensus.errors import JournalDamageError
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_recovery import recover
+from quorumbook.node.domain.entries import ENTRY_RULES_VERSION, ENTRY_SHARD, NEWEST_RULES
 from quorumbook.node.domain.genesis import newer_rules
-from quorumbook.node.domain.groups import GROUP_RULES_VERSION, GROUP_SHARD, NEWEST_RULES
 from quorumbook.node.storage import backup as backups
 from quorumbook.node.storage import identity_checksum
 from quorumbook.node.storage.backup import (
@@ -123,8 +123,8 @@ def _require_known(directory: DataDirectory) -> None:
     if directory.snapshot.exists():
         probe_file(directory.snapshot)
     entries = recover(FileSystem(), directory.journal).entries
-    groups = (payload[1:] for payload, _, _ in reversed(entries) if payload and not payload[0])
-    last = next(groups, None)
-    rules = int.from_bytes(last[GROUP_RULES_VERSION:GROUP_SHARD], "little") if last else 0
+    payloads = (payload[1:] for payload, _, _ in reversed(entries) if payload and not payload[0])
+    last = next(payloads, None)
+    rules = int.from_bytes(last[ENTRY_RULES_VERSION:ENTRY_SHARD], "little") if last else 0
     if rules > NEWEST_RULES:
         raise NewerVersionError(newer_rules(rules))

@@ -47,7 +47,7 @@ class Executions:
         return bool(self._gone)
 
     def observe(self, index: int, _replies: bytes, events: bytes) -> None:
-        """Record what the events of the group at `index` do to watched orders."""
+        """Record what the events of the entry at `index` do to watched orders."""
         offset = 0
         gone, lots_at = self._gone, _LOTS_AT
         while offset < len(events):
@@ -64,7 +64,7 @@ class Executions:
             offset += length
 
     def gone(self, name: Name, index: int) -> int:
-        """Return how many lots an order had lost once the group at `index` was applied."""
+        """Return how many lots an order had lost once the entry at `index` was applied."""
         indexes, sums = self._gone[name]
         place = bisect_right(indexes, index)
         return sums[place - 1] if place else 0

@@ -8,18 +8,18 @@ from tempfile import TemporaryDirectory
 from typing import Any, Final
 
 from quorumbook.node.audit.directory import JournalSummary, read_journal
-from quorumbook.node.audit.replay import GROUP_KIND
+from quorumbook.node.audit.replay import COMMANDS_KIND
 from quorumbook.node.consensus.journal.journal_record import MEMBERS_ENTRY
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.commands import RECORD_FRAME
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE
 from quorumbook.node.membership.member_list import decode_list_entry
 from quorumbook.node.storage.backup import is_backup, restore_backup
 
 _MEMBERS_KIND: Final = MEMBERS_ENTRY[0]
-_GROUP: Final = Struct("<ihhqii")
+_HEADER: Final = Struct("<ihhqii")
 _RECORD: Final = Struct("<iiihhq")
 """session, reserved, then the frame: length, type, flags, sequence."""
 
@@ -44,7 +44,7 @@ def log_dump(root: Path, first: int = 0, last: int | None = None) -> Iterator[di
 def entry_findings(entries: Iterable[JournalEntry]) -> list[str]:
     """Return the errors in the entries of an undamaged journal; [] if there are none.
 
-    Indexes must have no gaps, terms and timestamps must not decrease, and each group must have
+    Indexes must have no gaps, terms and timestamps must not decrease, and each entry must have
     exactly the records that its header counts. Nothing is replayed: see `verify`.
     """
     findings: list[str] = []
@@ -61,13 +61,13 @@ def entry_findings(entries: Iterable[JournalEntry]) -> list[str]:
         if entry.kind == _MEMBERS_KIND:
             found = describe_members(entry.payload)["findings"]
             findings += [f"entry {entry.index}: {finding}" for finding in found]
-        if entry.kind != GROUP_KIND:
+        if entry.kind != COMMANDS_KIND:
             continue
-        group = describe_group(entry.payload)
-        findings += [f"entry {entry.index}: {finding}" for finding in group["findings"]]
-        if group["stamp_ns"] < stamp:
-            findings.append(f"entry {entry.index} has stamp {group['stamp_ns']} behind {stamp}")
-        stamp = max(stamp, group["stamp_ns"])
+        described = describe_commands(entry.payload)
+        findings += [f"entry {entry.index}: {finding}" for finding in described["findings"]]
+        if described["stamp_ns"] < stamp:
+            findings.append(f"entry {entry.index} has stamp {described['stamp_ns']} behind {stamp}")
+        stamp = max(stamp, described["stamp_ns"])
     return findings
 
 
@@ -79,8 +79,8 @@ def describe_entry(entry: JournalEntry) -> dict[str, Any]:
         "kind": entry.kind,
         "size": len(entry.payload),
     }
-    if entry.kind == GROUP_KIND:
-        words["group"] = describe_group(entry.payload)
+    if entry.kind == COMMANDS_KIND:
+        words["group"] = describe_commands(entry.payload)
     elif entry.kind == _MEMBERS_KIND:
         words["member_list"] = describe_members(entry.payload)
     return words
@@ -99,24 +99,24 @@ def describe_members(payload: bytes) -> dict[str, Any]:
     return {"version": listed.version, "key": listed.key, "members": members, "findings": []}
 
 
-def describe_group(group: bytes) -> dict[str, Any]:
-    """Return a group's header and commands, and in `findings` how it is malformed."""
-    if len(group) < GROUP_HEADER_SIZE:
+def describe_commands(payload: bytes) -> dict[str, Any]:
+    """Return an entry's header and commands, and in `findings` how it is malformed."""
+    if len(payload) < ENTRY_HEADER_SIZE:
         return {
             "stamp_ns": 0,
             "commands": [],
-            "findings": [f"a group of {len(group)} bytes has no header"],
+            "findings": [f"an entry of {len(payload)} bytes has no header"],
         }
-    length, rules_version, shard, stamp_ns, count, trailer_length = _GROUP.unpack_from(group)
+    length, rules_version, shard, stamp_ns, count, trailer_length = _HEADER.unpack_from(payload)
     findings = []
-    if length + trailer_length != len(group):
+    if length + trailer_length != len(payload):
         findings.append(
-            f"the group has {len(group)} bytes, its header says {length} and {trailer_length}"
+            f"the entry has {len(payload)} bytes, its header says {length} and {trailer_length}"
         )
-    commands, end = _commands(group, min(length, len(group)))
+    commands, end = _commands(payload, min(length, len(payload)))
     if end != length or len(commands) != count:
         findings.append(
-            f"the group holds {len(commands)} records up to byte {end}, its "
+            f"the entry holds {len(commands)} records up to byte {end}, its "
             f"header says {count} to {length}"
         )
     return {
@@ -129,12 +129,12 @@ def describe_group(group: bytes) -> dict[str, Any]:
     }
 
 
-def _commands(group: bytes, end: int) -> tuple[list[dict[str, Any]], int]:
+def _commands(payload: bytes, end: int) -> tuple[list[dict[str, Any]], int]:
     """Return the records up to `end`, and where the last whole one ends."""
     commands = []
-    offset = GROUP_HEADER_SIZE
+    offset = ENTRY_HEADER_SIZE
     while offset + _RECORD.size <= end:
-        session, _, length, kind, slot, sequence = _RECORD.unpack_from(group, offset)
+        session, _, length, kind, slot, sequence = _RECORD.unpack_from(payload, offset)
         after = offset + RECORD_FRAME + length
         if length < _RECORD.size - RECORD_FRAME or after > end:
             break
@@ -144,7 +144,7 @@ def _commands(group: bytes, end: int) -> tuple[list[dict[str, Any]], int]:
                 "session": session,
                 "sequence": sequence,
                 "type": CommandType(kind).name if known else kind,
-                "body": group[offset + _RECORD.size : after].hex(),
+                "body": payload[offset + _RECORD.size : after].hex(),
             }
             | ({"slot": slot} if slot else {})
         )

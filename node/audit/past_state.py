@@ -7,14 +7,14 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.node.audit.directory import AuditError
-from quorumbook.node.audit.replay import GROUP_KIND, StateDigests, whole_checkpoint
+from quorumbook.node.audit.replay import COMMANDS_KIND, StateDigests, whole_snapshot
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import ReplicaKey, replica_keys_in
 from quorumbook.node.confirmation.statement import snapshot_hash
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain import terms
-from quorumbook.node.domain.groups import GROUP_COUNT, GROUP_STAMP
+from quorumbook.node.domain.entries import ENTRY_COUNT, ENTRY_STAMP
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.engine.records.timer import FAILOVER_PAUSE_END, FINALITY
 from quorumbook.node.engine.records.vault import Vault
@@ -48,8 +48,8 @@ _RESTART_NS: Final = 86_400 * 10**9
 
 def stamp_of(entry: JournalEntry) -> int:
     """Return the log's time in an entry; 0 for an entry without commands."""
-    is_group = entry.kind == GROUP_KIND
-    return int.from_bytes(entry.payload[GROUP_STAMP:GROUP_COUNT], "little") if is_group else 0
+    has_commands = entry.kind == COMMANDS_KIND
+    return int.from_bytes(entry.payload[ENTRY_STAMP:ENTRY_COUNT], "little") if has_commands else 0
 
 
 def snapshot_digests(backup: Path) -> StateDigests | None:
@@ -175,7 +175,7 @@ class PastState:
         """Apply the next entry. Return its events, or None for an entry without commands."""
         assert entry.index == self.index + 1, f"entry {entry.index} after {self.index}"
         previous_term, self._last_term, self.index = self._last_term, entry.term, entry.index
-        if entry.kind != GROUP_KIND:
+        if entry.kind != COMMANDS_KIND:
             return None
         self._venue.apply(entry.index, entry.payload)
         if self._venue.state.unknown_rules:
@@ -185,24 +185,24 @@ class PastState:
 
     def digests(self) -> StateDigests:
         """Return the digests of the state as it is now."""
-        return _digests_in(self._checkpoint())
+        return _digests_in(self._snapshot())
 
-    def _checkpoint(self) -> SnapshotMeta:
+    def _snapshot(self) -> SnapshotMeta:
         """Bring the pages up to date. The result names no members: a new cluster has its own."""
-        checkpoint = whole_checkpoint(self._venue)
-        for key, value in checkpoint.changes:
+        snapshot = whole_snapshot(self._venue)
+        for key, value in snapshot.changes:
             if value:
                 self._pages[key] = value
             else:
                 self._pages.pop(key, None)
         return SnapshotMeta(
-            checkpoint.log_index,
+            snapshot.log_index,
             *self._terms,
-            checkpoint.chain_digest,
-            checkpoint.state_digest,
-            checkpoint.ledger_digest,
-            checkpoint.page_count,
-            checkpoint.stamp_ns,
+            snapshot.chain_digest,
+            snapshot.state_digest,
+            snapshot.ledger_digest,
+            snapshot.page_count,
+            snapshot.stamp_ns,
             genesis_hash(self.genesis),
         )
 
@@ -212,7 +212,7 @@ class PastState:
         The snapshot is checked as a node checks it at its start. After an interruption no node can
         start with another state: each is either complete, or lacks both `fresh` and a journal.
         """
-        meta = self._checkpoint()
+        meta = self._snapshot()
         snapshot = self._write_snapshot(meta, scratch) if meta.index else None
         self.restore = max(time.time_ns(), self.stamp_ns + 1)
         directories = [DataDirectory(folder) for folder in folders]

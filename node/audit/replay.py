@@ -8,18 +8,18 @@ from typing import Final
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.genesis import Genesis
-from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
+from quorumbook.node.engine.snapshot.encoder import Snapshot
 from quorumbook.node.engine.snapshot.format import NewerRulesError
 from quorumbook.node.engine.venue import Venue, restore
 
-GROUP_KIND: Final = 0
-"""The kind of log entry that has a group. Others do not reach the venue."""
+COMMANDS_KIND: Final = 0
+"""The kind of log entry that has commands. Others do not reach the venue."""
 
 _STEP_PAGES: Final = 1 << 30
 
 Pages = Iterable[tuple[bytes, bytes]]
 Observer = Callable[[int, bytes, bytes], None]
-"""Called after each group with (log index, replies, events)."""
+"""Called after each entry with (log index, replies, events)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,23 +36,23 @@ class StateDigests:
     page_count: int
 
     @classmethod
-    def of(cls, checkpoint: Checkpoint) -> "StateDigests":
-        """Return those of a checkpoint that is worked off."""
+    def of(cls, snapshot: Snapshot) -> "StateDigests":
+        """Return those of a complete snapshot."""
         return cls(
-            checkpoint.log_index,
-            checkpoint.chain_digest,
-            checkpoint.state_digest,
-            checkpoint.ledger_digest,
-            checkpoint.page_count,
+            snapshot.log_index,
+            snapshot.chain_digest,
+            snapshot.state_digest,
+            snapshot.ledger_digest,
+            snapshot.page_count,
         )
 
 
-def whole_checkpoint(venue: Venue) -> Checkpoint:
-    """Return a checkpoint of the state as it is now, worked off; no other may be under way."""
-    checkpoint = venue.freeze()
-    while not checkpoint.step(_STEP_PAGES):
+def whole_snapshot(venue: Venue) -> Snapshot:
+    """Return a complete snapshot of the state as it is now; no other may be under way."""
+    snapshot = venue.freeze()
+    while not snapshot.step(_STEP_PAGES):
         pass
-    return checkpoint
+    return snapshot
 
 
 class Replay:
@@ -72,43 +72,43 @@ class Replay:
         self.start_index: Final = self.venue.log_index
         self._start_commands: Final = self.venue.state.commands
         self._start_fills: Final = self.venue.state.treasury.fills
-        self.groups = 0
-        self.group_bytes = 0
-        self.checkpoints: list[StateDigests] = []
-        """The state digests at every checkpoint in the log, in order."""
+        self.entry_count = 0
+        self.entry_bytes = 0
+        self.snapshots: list[StateDigests] = []
+        """The state digests at every snapshot in the log, in order."""
         self._chain_indexes = [self.venue.log_index]
         self._chain_digests = [self.venue.digest]
 
     def feed(self, entries: Iterable[JournalEntry], observe: Observer | None = None) -> None:
-        """Apply the groups in `entries` that come after those applied so far.
+        """Apply those `entries` with commands that come after those applied so far.
 
         Raises InvariantError if the venue contradicts itself: the log or the engine is wrong.
         """
         venue = self.venue
         for entry in entries:
-            if entry.kind != GROUP_KIND or entry.index <= venue.log_index:
+            if entry.kind != COMMANDS_KIND or entry.index <= venue.log_index:
                 continue
             venue.apply(entry.index, entry.payload)
             if venue.state.unknown_rules:
                 raise NewerRulesError(venue.state.unknown_rules)
-            self.groups += 1
-            self.group_bytes += len(entry.payload)
+            self.entry_count += 1
+            self.entry_bytes += len(entry.payload)
             self._chain_indexes.append(entry.index)
             self._chain_digests.append(venue.digest)
             if observe is not None:
                 observe(entry.index, venue.replies, venue.events)
-            if venue.checkpoint_due:
-                self.checkpoints.append(self.digests())
+            if venue.snapshot_due:
+                self.snapshots.append(self.digests())
 
     def digests(self) -> StateDigests:
         """Return the digests of the state as it is now, from every page changed so far."""
-        checkpoint = whole_checkpoint(self.venue)
-        for key, value in checkpoint.changes:
+        snapshot = whole_snapshot(self.venue)
+        for key, value in snapshot.changes:
             if value:
                 self.pages[key] = value
             else:
                 self.pages.pop(key, None)
-        return StateDigests.of(checkpoint)
+        return StateDigests.of(snapshot)
 
     def canonical_pages(self) -> list[tuple[bytes, bytes]]:
         """Return all pages as of the last `digests`, in key order."""
@@ -121,17 +121,17 @@ class Replay:
 
     @property
     def chain(self) -> list[tuple[int, bytes]]:
-        """Return (log index, chain digest) of the start and of every group."""
+        """Return (log index, chain digest) of the start and of every entry."""
         return list(zip(self._chain_indexes, self._chain_digests, strict=True))
 
     @property
     def commands(self) -> int:
-        """Return the number of commands in the replayed groups."""
+        """Return the number of commands in the replayed entries."""
         return self.venue.state.commands - self._start_commands
 
     @property
     def fills(self) -> int:
-        """Return the number of fills in the replayed groups."""
+        """Return the number of fills in the replayed entries."""
         return self.venue.state.treasury.fills - self._start_fills
 
     def rejections(self) -> dict[str, int]:

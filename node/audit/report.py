@@ -56,11 +56,11 @@ class NodeReport:
         self._facts["replay"] = {
             "from_index": replay.start_index,
             "to_index": end.index,
-            "groups": replay.groups,
+            "groups": replay.entry_count,
             "commands": replay.commands,
             "fills": replay.fills,
             "rejections": replay.rejections(),
-            "checkpoints": [_digests(digests) for digests in replay.checkpoints],
+            "checkpoints": [_digests(digests) for digests in replay.snapshots],
             "elapsed_ms": elapsed_ns // 1_000_000,
         }
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.node.audit.directory import AuditError
-from quorumbook.node.audit.replay import GROUP_KIND
+from quorumbook.node.audit.replay import COMMANDS_KIND
 from quorumbook.node.consensus.errors import JournalDamageError
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_record import COMMIT, ENTRY, RESET, TRUNCATE, Record
@@ -158,7 +158,7 @@ def replay_events(folders: Sequence[Path]) -> Iterator[tuple[int, bytes]]:
     """
     venue = Venue(read_genesis(folders))
     for entry in committed_entries(folders):
-        if entry.kind == GROUP_KIND:
+        if entry.kind == COMMANDS_KIND:
             venue.apply(entry.index, entry.payload)
             if venue.state.unknown_rules:
                 raise NewerRulesError(venue.state.unknown_rules)

@@ -161,7 +161,7 @@ def _both(one: Observer | None, other: Observer | None) -> Observer | None:
 
 
 def replay_log(root: Path, observe: Observer) -> None:
-    """Replay one node's saved data, running or not, and pass every group to `observe`.
+    """Replay one node's saved data, running or not, and pass every entry to `observe`.
 
     Raises the errors of `open_node`, and SnapshotError or InvariantError if the log cannot be
     replayed.

@@ -172,12 +172,12 @@ class Confirmations:
 
     # Events of the node.
 
-    def before_entry(self, venue: Venue, group: bytes) -> None:
+    def before_entry(self, venue: Venue, entry: bytes) -> None:
         """Look at the entry that is about to be applied."""
         if self._history is not None:
-            self._judge.before_entry(self._history, venue, group)
+            self._judge.before_entry(self._history, venue, entry)
 
-    def applied(self, venue: Venue, group: bytes) -> None:
+    def applied(self, venue: Venue, entry: bytes) -> None:
         """Judge the entry that was just applied."""
         history = self._history
         if history is None:
@@ -186,7 +186,7 @@ class Confirmations:
             history = self._history = self._history_of(Saved())
             history.continues, history.doubt = True, None
             self._begin()
-        in_time = self._judge.passes(history, venue, group)
+        in_time = self._judge.passes(history, venue, entry)
         if not in_time:
             self._late = (venue.log_index, venue.stamp_ns)
         history.applied(Point(venue.log_index, venue.digest), in_time=in_time)
@@ -244,7 +244,7 @@ class Confirmations:
         latest = self._store.latest()
         # A new node that has applied nothing yet has no state that a snapshot could hold.
         if (latest.index if latest else 0) < self._machine.venue.log_index:
-            self._machine.begin_extra_checkpoint()
+            self._machine.begin_extra_snapshot()
 
     def _other_keys(self) -> list[bytes] | None:
         history = self._history

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from quorumbook.node.domain import commands, events, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.orders.cancel import find_order
@@ -84,9 +84,9 @@ class Assessment(NamedTuple):
         return sum(one.value for one in self.effects)
 
 
-def sizes_before(venue: Venue, group: bytes) -> dict[int, int]:
+def sizes_before(venue: Venue, entry: bytes) -> dict[int, int]:
     """Return the lots of the orders that an entry will amend, by id. No event has them."""
-    frames = (one for one in _frames(group) if _kind(one) in _AMENDMENTS)
+    frames = (one for one in _frames(entry) if _kind(one) in _AMENDMENTS)
     found = (find_order(venue.state, one, 0) for one in frames if len(one) >= commands.AMEND_SIZE)
     return {order.id: order.leaves for order in found if order is not None}
 
@@ -106,7 +106,7 @@ def changes_a_market(venue: Venue) -> bool:
 
 
 def assess(
-    venue: Venue, group: bytes, sizes: dict[int, int] | None, auctions: list[Market] | None = None
+    venue: Venue, entry: bytes, sizes: dict[int, int] | None, auctions: list[Market] | None = None
 ) -> Assessment:
     """Judge the entry that `venue` has just applied.
 
@@ -118,7 +118,7 @@ def assess(
     effects, unbounded = [], []
     protected: set[int] = set()
     for frame, (code, index) in zip(
-        _frames(group), _REPLY.iter_unpack(venue.replies), strict=False
+        _frames(entry), _REPLY.iter_unpack(venue.replies), strict=False
     ):
         kind = _kind(frame)
         if code not in {Code.OK, Code.VOTES_MISSING} or index != venue.log_index:
@@ -136,7 +136,7 @@ def assess(
             protected.add(field_i32(event, events.AGENT_CHANGED_ACCOUNT))
         elif _kind(event) == events.MARKET_PAUSED:
             unbounded.append("a halt by the circuit breaker")
-    if any(_kind(frame) == commands.RESUME for frame in _frames(group)):
+    if any(_kind(frame) == commands.RESUME for frame in _frames(entry)):
         effects += _restarted_orders(venue)
     for account in sorted(protected):
         effects += _open_orders(venue, account)
@@ -221,14 +221,14 @@ def _kind(frame: bytes) -> int:
     return field_i16(frame, commands.FRAME_TYPE)
 
 
-def _frames(group: bytes) -> Iterator[bytes]:
+def _frames(entry: bytes) -> Iterator[bytes]:
     """Yield the commands of an entry. The engine replies to each, until one does not fit."""
-    at = GROUP_HEADER_SIZE + commands.RECORD_FRAME
-    while at + commands.COMMAND_BODY <= len(group):
-        length = field_i32(group, at)
+    at = ENTRY_HEADER_SIZE + commands.RECORD_FRAME
+    while at + commands.COMMAND_BODY <= len(entry):
+        length = field_i32(entry, at)
         if length < commands.COMMAND_BODY:
             return
-        yield group[at : at + length]
+        yield entry[at : at + length]
         at += length + commands.RECORD_FRAME
 
 

@@ -15,7 +15,7 @@ from quorumbook.node.confirmation.late_effects import (
 )
 from quorumbook.node.confirmation.late_entries import LateEntries, LateReport, Spent, share_of
 from quorumbook.node.confirmation.lateness import TIME_LIMIT_NS, is_in_time
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, GROUP_STAMP
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, ENTRY_STAMP
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.fields import field_i64
@@ -44,34 +44,34 @@ class LateJudge:
         self.entries = LateEntries(self.entries.spent, index)
         self._auctions = (-1, [])
 
-    def before_entry(self, history: History, venue: Venue, group: bytes) -> None:
+    def before_entry(self, history: History, venue: Venue, entry: bytes) -> None:
         """Note what an entry that will be late is about to change."""
         self._sizes = None
-        if self._examines(history, venue.log_index + 1) and len(group) >= GROUP_HEADER_SIZE:
-            stamp_ns = max(venue.stamp_ns, field_i64(group, GROUP_STAMP))
+        if self._examines(history, venue.log_index + 1) and len(entry) >= ENTRY_HEADER_SIZE:
+            stamp_ns = max(venue.stamp_ns, field_i64(entry, ENTRY_STAMP))
             if self._wall_ns() - stamp_ns > TIME_LIMIT_NS // 2:  # Applying it takes time too.
-                self._sizes = sizes_before(venue, group)
+                self._sizes = sizes_before(venue, entry)
 
-    def passes(self, history: History, venue: Venue, group: bytes) -> bool:
+    def passes(self, history: History, venue: Venue, entry: bytes) -> bool:
         """Return whether the entry that was just applied is in time, or harmless."""
         wall_ns = self._wall_ns()
-        if is_in_time(venue, group, wall_ns):
+        if is_in_time(venue, entry, wall_ns):
             return True
         found = None
         if self._examines(history, venue.log_index):
-            found = self._assess(venue, group) if venue.stamp_ns < wall_ns else _EARLY
+            found = self._assess(venue, entry) if venue.stamp_ns < wall_ns else _EARLY
             if not found.value and not found.unbounded:
                 return True
         self.entries.add(venue.log_index, found)
         self._quiet_steps = 0
         return False
 
-    def _assess(self, venue: Venue, group: bytes) -> Assessment:
+    def _assess(self, venue: Venue, entry: bytes) -> Assessment:
         index, auctions = self._auctions
         if index + 1 != venue.log_index or changes_a_market(venue):
             auctions = auctions_of(venue)
         self._auctions = (venue.log_index, auctions)
-        return assess(venue, group, self._sizes, auctions)
+        return assess(venue, entry, self._sizes, auctions)
 
     def _examines(self, history: History, index: int) -> bool:
         return index > history.vouched.log_index and not self.entries.is_full

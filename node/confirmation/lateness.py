@@ -4,7 +4,7 @@ import struct
 from typing import Final
 
 from quorumbook.node.domain import commands, events, terms, vault_events
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE
 from quorumbook.node.engine.venue import Venue
 
 TIME_LIMIT_NS: Final = 5_000_000_000
@@ -17,7 +17,7 @@ _OF_SETTLEMENT: Final = frozenset(
 )
 
 
-def is_in_time(venue: Venue, group: bytes, wall_ns: int) -> bool:
+def is_in_time(venue: Venue, entry: bytes, wall_ns: int) -> bool:
     """Return whether the entry that `venue` has just applied needs no closer look.
 
     Lateness does not matter in an entry that only seals batches or reports on them: nobody can
@@ -27,13 +27,13 @@ def is_in_time(venue: Venue, group: bytes, wall_ns: int) -> bool:
     late_ns = wall_ns - venue.stamp_ns
     if late_ns <= TIME_LIMIT_NS:
         return late_ns >= -TIME_LIMIT_NS
-    return _is_of_settlers(venue, group) and _only_settles(venue.events) and not venue.work_pending
+    return _is_of_settlers(venue, entry) and _only_settles(venue.events) and not venue.work_pending
 
 
-def _is_of_settlers(venue: Venue, group: bytes) -> bool:
-    at = GROUP_HEADER_SIZE
-    while at + _RECORD.size <= len(group):
-        number, length, kind = _RECORD.unpack_from(group, at)
+def _is_of_settlers(venue: Venue, entry: bytes) -> bool:
+    at = ENTRY_HEADER_SIZE
+    while at + _RECORD.size <= len(entry):
+        number, length, kind = _RECORD.unpack_from(entry, at)
         if number != 0 or kind != commands.SIGNED:
             session = venue.session(number)
             if session is None or session.key.role != terms.REPLICA:

@@ -11,9 +11,9 @@ Followers report their applied index in their gossip, ten times a second.
 from collections import deque
 from typing import Final
 
-from quorumbook.node.consensus.log_group import EMPTY_GROUP_SIZE, group_stamp_ns
+from quorumbook.node.consensus.log_entry import EMPTY_ENTRY_SIZE, entry_stamp_ns
 from quorumbook.node.consensus.raft.peer_progress import NEVER, Progress
-from quorumbook.node.consensus.raft.raft_core import GROUP, RaftCore
+from quorumbook.node.consensus.raft.raft_core import COMMANDS, RaftCore
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.raft.voters import Voters
 
@@ -26,12 +26,12 @@ SIGNED_WORK_AHEAD_SECONDS: Final = 0.25
 """The same once commands are signed, when the leader pauses instead.
 
 A follower that is ten times slower than the leader works this off within five seconds, together
-with the groups that are in flight.
+with the entries that are in flight.
 """
 OLDEST_ENTRY_NS: Final = 2_000_000_000
 """A follower is behind if it has not applied a committed entry of this age."""
-SLOW_GROUP_BYTES: Final = 4_096
-"""While it slows down, the leader proposes one group of this size for each heartbeat."""
+SLOW_ENTRY_BYTES: Final = 4_096
+"""While it slows down, the leader proposes one entry of this size for each heartbeat."""
 _SILENT_HEARTBEATS: Final = 3
 _MARKS_KEPT: Final = 4_096
 _ENTRIES_SEARCHED: Final = 16
@@ -42,7 +42,7 @@ class Backpressure:
     """Decides whether the leader proposes at full speed, slowly, or not at all.
 
     Report the time spent on applying with `add_work`, call `update` with every heartbeat, and ask
-    `group_bytes` before each proposal.
+    `entry_bytes` before each proposal.
     """
 
     def __init__(self, core: RaftCore, voters: Voters, timing: Timing) -> None:
@@ -69,7 +69,7 @@ class Backpressure:
 
     @property
     def _is_paused(self) -> bool:
-        # Even small groups can be expensive, so slowing down would not keep entries in time.
+        # Even small entries can be expensive, so slowing down would not keep entries in time.
         return self._must_be_in_time and (self._lacks_majority or self._is_slow)
 
     def add_work(self, seconds: float) -> None:
@@ -77,17 +77,17 @@ class Backpressure:
         if self._core.is_leader:
             self._work += seconds
 
-    def group_bytes(self, now: float) -> int:
-        """Return the largest size of a group that may be proposed now, or 0 for none."""
+    def entry_bytes(self, now: float) -> int:
+        """Return the largest size of an entry that may be proposed now, or 0 for none."""
         if self._is_paused:
             return 0
         if not self._is_slow:
-            return self._timing.group_bytes
+            return self._timing.entry_bytes
         is_due = now - self._proposed_at >= self._timing.heartbeat
-        return min(SLOW_GROUP_BYTES, self._timing.group_bytes) if is_due else 0
+        return min(SLOW_ENTRY_BYTES, self._timing.entry_bytes) if is_due else 0
 
     def note_proposal(self, now: float) -> None:
-        """Record that a group was proposed."""
+        """Record that an entry was proposed."""
         self._proposed_at = now
 
     def update(self, now: float, log_time_ns: int, *, must_be_in_time: bool) -> None:
@@ -134,7 +134,7 @@ class Backpressure:
         if first <= journal.base_index:
             return first <= self._core.commit_index
         for index in range(first, min(first + _ENTRIES_SEARCHED, self._core.commit_index + 1)):
-            head = journal.entries[index - journal.base_index][0][: 1 + EMPTY_GROUP_SIZE]
-            if head[:1] == GROUP:
-                return log_time_ns - group_stamp_ns(head[1:]) > OLDEST_ENTRY_NS
+            head = journal.entries[index - journal.base_index][0][: 1 + EMPTY_ENTRY_SIZE]
+            if head[:1] == COMMANDS:
+                return log_time_ns - entry_stamp_ns(head[1:]) > OLDEST_ENTRY_NS
         return False

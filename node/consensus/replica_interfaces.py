@@ -18,8 +18,8 @@ class Role(IntEnum):
 class StateMachine(Protocol):
     """Executes the log. An exception from either method ends the process."""
 
-    def apply(self, index: int, term: int, group: bytes) -> None:
-        """Apply a committed group.
+    def apply(self, index: int, term: int, entry: bytes) -> None:
+        """Apply a committed entry.
 
         Indexes increase, with gaps at the first entry of each leader.
         """
@@ -28,11 +28,11 @@ class StateMachine(Protocol):
         """Replace the state by that of the snapshot just installed."""
 
 
-class GroupSource(Protocol):
-    """Where the leader gets groups from."""
+class EntrySource(Protocol):
+    """Where the leader gets entries from."""
 
-    def has_group(self) -> bool:
-        """Return whether a group may wait, so that another pass is worth it."""
+    def has_entry(self) -> bool:
+        """Return whether an entry may wait, so that another pass is worth it."""
 
-    def take_group(self, max_bytes: int) -> bytes | None:
-        """Return the next group to propose, at most about `max_bytes`; None when nothing waits."""
+    def take_entry(self, max_bytes: int) -> bytes | None:
+        """Return the next entry to propose, at most about `max_bytes`; None when nothing waits."""

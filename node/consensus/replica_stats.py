@@ -34,9 +34,9 @@ class ReplicaStats:
     flush_bytes: int = 0
     flush_ns: int = 0
     flush_ns_buckets: list[int] = field(default_factory=_buckets)
-    groups_proposed: int = 0
-    group_bytes: int = 0
-    group_bytes_buckets: list[int] = field(default_factory=_buckets)
+    entries_proposed: int = 0
+    entry_bytes: int = 0
+    entry_bytes_buckets: list[int] = field(default_factory=_buckets)
     entries_applied: int = 0
     campaigns: int = 0
     terms_led: int = 0
@@ -60,8 +60,8 @@ class ReplicaStats:
         self.flush_ns += elapsed_ns
         self.flush_ns_buckets[min(elapsed_ns.bit_length(), BUCKETS - 1)] += 1
 
-    def count_group(self, size: int) -> None:
-        """Count a proposed group of `size` bytes."""
-        self.groups_proposed += 1
-        self.group_bytes += size
-        self.group_bytes_buckets[min(size.bit_length(), BUCKETS - 1)] += 1
+    def count_entry(self, size: int) -> None:
+        """Count a proposed entry of `size` bytes."""
+        self.entries_proposed += 1
+        self.entry_bytes += size
+        self.entry_bytes_buckets[min(size.bit_length(), BUCKETS - 1)] += 1

@@ -30,7 +30,7 @@ class SnapshotPosition(Protocol):
 
     @property
     def stamp_ns(self) -> int:
-        """Return the timestamp of its last group; 0 if there is none."""
+        """Return the timestamp of its last entry; 0 if there is none."""
 
 
 class SnapshotSource(Protocol):

@@ -1,4 +1,4 @@
-"""The layout of a log entry: a group of commands under one stamp.
+"""The layout of a log entry: commands under one timestamp.
 
 `length i32` (header and records), `rules_version i16`, `shard i16`, `stamp_ns i64`, `count i32`,
 `trailer_length i32`; then the records; then a trailer that no digest covers. Nodes write none.
@@ -6,13 +6,13 @@
 
 from typing import Final
 
-GROUP_LENGTH: Final = 0
-GROUP_RULES_VERSION: Final = 4
-GROUP_SHARD: Final = 6
-GROUP_STAMP: Final = 8
-GROUP_COUNT: Final = 16
-GROUP_TRAILER_LENGTH: Final = 20
-GROUP_HEADER_SIZE: Final = 24
+ENTRY_LENGTH: Final = 0
+ENTRY_RULES_VERSION: Final = 4
+ENTRY_SHARD: Final = 6
+ENTRY_STAMP: Final = 8
+ENTRY_COUNT: Final = 16
+ENTRY_TRAILER_LENGTH: Final = 20
+ENTRY_HEADER_SIZE: Final = 24
 
 RULES_VERSION: Final = 1
 """The first rules, those of version 0.1.0. A genesis without a version begins with them."""
@@ -20,4 +20,4 @@ NEWEST_RULES: Final = 9
 """The newest rules that this program knows. It knows all before them, too."""
 ONLY_DELAYS: Final = 1
 """Since rules 7, a RESUME with these flags restarts taker delays, and does not pause the venue."""
-MAX_GROUP_SIZE: Final = 8 << 20
+MAX_ENTRY_SIZE: Final = 8 << 20

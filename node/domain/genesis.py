@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.identifiers import CLUSTER_ID_SIZE, MAX_SHARD, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.limits import LIMIT_COUNT, LIMIT_RANGES
 

@@ -122,7 +122,7 @@ LIMIT_RANGES: Final[tuple[LimitRange, ...]] = (
     LimitRange(1, 100_000, 10_000),
     LimitRange(1, 256, 16),
     LimitRange(16, 65_536, 8_192),
-    LimitRange(65_536, 1 << 40, 64 << 20),  # CHECKPOINT_BYTES: log bytes between checkpoints
+    LimitRange(65_536, 1 << 40, 64 << 20),  # CHECKPOINT_BYTES: log bytes between snapshots
     LimitRange(1, 1_000_000, 10_000),  # SCHEDULES: of fees
     LimitRange(0, 1_024, 64),  # SUBACCOUNTS_PER_OWNER
     LimitRange(1, 1_024, 16),  # WITHDRAWALS_PER_ACCOUNT: requests that wait for an answer

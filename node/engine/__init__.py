@@ -9,7 +9,7 @@ imports only from those below it:
 - orders: place, amend, replace, cancel, quote and preview
 - markets: creation, trading hours, auctions, fees, tick sizes, complete sets, resolution, payouts
 - matching: price-time priority, order groups, circuit breaker
-- snapshot: checkpoints, and loading them again
+- snapshot: snapshots, and loading them again
 - authority: the limits of narrow roles, votes of operators, protection
 - settlement: the vault's inbox, batches for the chain, withdrawals
 - accounts: accounts, keys, agents, sessions, cancel on disconnect

@@ -60,7 +60,7 @@ from quorumbook.node.engine.state.state import State
 
 
 def run_jobs(state: State, budget: i64) -> i64:
-    """Work through the queue of background jobs; return the rest of the group's budget."""
+    """Work through the queue of background jobs; return the rest of the entry's budget."""
     while budget > 0 and has_runnable_job(state):
         job = state.jobs.first()
         assert job is not None
@@ -102,7 +102,7 @@ def is_of_market(kind: i64) -> bool:
 
 
 def has_runnable_job(state: State) -> bool:
-    """Return whether the next group will run a job.
+    """Return whether the next log entry will run a job.
 
     Payouts wait while too many batches are unconfirmed on the chain; no other job waits for
     payouts.

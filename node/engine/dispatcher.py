@@ -375,7 +375,7 @@ class Dispatcher:
         if kind == vault_commands.VAULT_BIND:
             return batch_confirmations.bind(state, frame, offset, result)
         if kind == layout.CHECKPOINT:
-            state.checkpoint_due = True
+            state.snapshot_due = True
             result.value = state.log_index
             return Code.OK
         if kind == layout.MARKET_OPEN:

@@ -63,14 +63,14 @@ class Upcoming:
         self.slot: i64 = 0
         self.old_order: Order | None = None
 
-    def read(self, group: bytes, frame: i64, kind: i64) -> None:
+    def read(self, entry: bytes, frame: i64, kind: i64) -> None:
         """Read the first 40 bytes of a frame."""
-        word = read_i64_le(group, frame + layout.ACCOUNT)
+        word = read_i64_le(entry, frame + layout.ACCOUNT)
         self.account_number = word & 0xFFFFFFFF
         self.market = word >> 32
         self.old_order = None
-        first = read_i64_le(group, frame + layout.TARGET_ORDER_ID)
-        second = read_i64_le(group, frame + layout.TARGET_CLIENT_ORDER_ID)
+        first = read_i64_le(entry, frame + layout.TARGET_ORDER_ID)
+        second = read_i64_le(entry, frame + layout.TARGET_CLIENT_ORDER_ID)
         self.is_new = kind == layout.PLACE or kind == layout.PLACE_WITH_TERMS
         if self.is_new:
             intent = (second >> 32) & 0xFFFF
@@ -268,17 +268,17 @@ class LookAhead:
         self.count: i64 = 0
         self.ring: Final[list[Upcoming]] = [Upcoming(state) for _ in range(16)]
 
-    def begin(self, group: bytes, offset: i64, end: i64) -> bool:
+    def begin(self, entry: bytes, offset: i64, end: i64) -> bool:
         """Start with the records at `offset`; return whether to `advance` before each of them."""
         if not self.is_on or end - offset < LEAST_BYTES:
             return False
         self.offset = offset
         self.is_large = self.state.orders.table.count >= self.large_orders
         for _ in range(EARLY_STEPS + STEPS + LATE_STEPS if self.is_large else STEPS):
-            self.advance(group, end)
+            self.advance(entry, end)
         return True
 
-    def advance(self, group: bytes, end: i64) -> None:
+    def advance(self, entry: bytes, end: i64) -> None:
         """Read one more record, and take the next step for each of those before it."""
         ring = self.ring
         newest = (self.count + 1) & 15
@@ -291,9 +291,9 @@ class LookAhead:
         ring[(first - 2) & 15].fetch_slots()
         ring[(first - 1) & 15].fetch_tables()
         if frame + layout.CANCEL_SIZE <= end:
-            word = read_i64_le(group, frame)
+            word = read_i64_le(entry, frame)
             self.offset = frame + (word & 0xFFFFFFFF)
-            ring[newest].read(group, frame, (word >> 32) & 0xFFFF)
+            ring[newest].read(entry, frame, (word >> 32) & 0xFFFF)
         ring[first & 15].fetch_account()
         if self.is_large:
             ring[newest].fetch_market()

@@ -50,8 +50,8 @@ LOOKS_FOR_ONE: Final = 64
 def run_due_timers(state: State) -> i64:
     """Close expired orders and run due timers, earliest first; return the rest of the budget.
 
-    The remaining ones run in the next group. Meanwhile an expired order cannot trade, and no market
-    accepts orders after its closing time. However many orders expire, a quarter of the group's
+    The remaining ones run in the next entry. Meanwhile an expired order cannot trade, and no market
+    accepts orders after its closing time. However many orders expire, a quarter of the entry's
     budget is left for due timers, and however many of those there are, a quarter for background
     jobs.
     """
@@ -70,7 +70,7 @@ def run_due_timers(state: State) -> i64:
         happened = True
         timer = next_due(state)
     budget = max(budget, 0) + for_sweeps
-    # The jobs that they started run before the group's commands, as far as the budget allows.
+    # The jobs that they started run before the entry's commands, as far as the budget allows.
     return run_jobs(state, budget) if happened else budget
 
 

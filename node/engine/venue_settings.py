@@ -6,7 +6,7 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import groups, limits, since
+from quorumbook.node.domain import entries, limits, since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
 from quorumbook.node.domain.units import MAX_SUPPLY
@@ -70,9 +70,9 @@ def set_rules(state: State, frame: bytes, offset: i64, result: CommandResult) ->
     The leader has made sure that every node knows them before the command entered the log.
     """
     version = read_i64_le(frame, offset + layout.RULES_SET_VERSION) & 0xFFFFFFFF
-    if version > groups.NEWEST_RULES:
+    if version > entries.NEWEST_RULES:
         state.unknown_rules = version  # This program must not go on: see `Machine`.
-    if version <= state.next_rules or version > groups.NEWEST_RULES:
+    if version <= state.next_rules or version > entries.NEWEST_RULES:
         return Code.RULES_INVALID
     if state.next_rules < since.ARCHIVED_MARKETS <= version:
         begin_search(state)

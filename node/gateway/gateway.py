@@ -1,6 +1,6 @@
 """The gateway.
 
-From sockets to records that wait for a group, and from replies and events back to sockets.
+From sockets to records that wait for an entry, and from replies and events back to sockets.
 """
 
 import asyncio
@@ -11,7 +11,7 @@ import structlog
 
 from quorumbook.node.domain import since
 from quorumbook.node.domain.commands import FRAME_TYPE
-from quorumbook.node.domain.groups import ONLY_DELAYS
+from quorumbook.node.domain.entries import ONLY_DELAYS
 from quorumbook.node.gateway.backpressure import Backpressure
 from quorumbook.node.gateway.budgets import Budgets
 from quorumbook.node.gateway.command_pacing import CommandPacing
@@ -53,7 +53,7 @@ log = structlog.get_logger("gateway")
 class Gateway:
     """Serves all clients of one node, on the event loop that `start` was called on.
 
-    The node calls `take` when a group can be proposed, `publish` after each `apply` (before
+    The node calls `take` when an entry can be proposed, `publish` after each `apply` (before
     anything else runs), `leadership_lost` when this node is no longer the leader, and
     `state_replaced` when a snapshot has replaced the state.
     """
@@ -172,7 +172,7 @@ class Gateway:
         return taken
 
     def publish(self, replies: bytes, events: bytes) -> None:
-        """Send the replies and events of the group just applied to the clients concerned."""
+        """Send the replies and events of the entry just applied to the clients concerned."""
         if replies:
             self._services.replies.publish(replies)
         self._services.opening.applied()

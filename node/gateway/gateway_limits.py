@@ -37,14 +37,14 @@ class GatewayLimits:
     """Time to flush the final message to a client before the socket closes."""
     frame_bytes: int = MAX_CLIENT_FRAME
     pending_bytes: int = 1 << 20
-    """Commands of one connection that wait for a group.
+    """Commands of one connection that wait for an entry.
 
     Above it reading pauses, at half it resumes.
     """
     pending_bytes_total: int = 64 << 20
     """The same over all connections."""
     turn_bytes: int = 64 << 10
-    """Bytes that one client may put into a group before the others have their turn."""
+    """Bytes that one client may put into an entry before the others have their turn."""
     owner_commands: int = 10_000
     """Commands a second of one owner, while other owners trade too."""
     owner_sessions: int = 20

@@ -54,7 +54,7 @@ class InFlightCommands:
         return known is None or known.next_sequence >= next_sequence
 
     def applied(self) -> None:
-        """Wake the callers whose commands were executed by the last group."""
+        """Wake the callers whose commands were executed by the last entry."""
         for session, ending in list(self._endings.items()):
             if self._is_heard(session, ending.next_sequence):
                 self._end(session)

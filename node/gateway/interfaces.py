@@ -220,7 +220,7 @@ class EventHistory(Protocol):
         """Return the first index whose events are stored."""
 
     def since(self, index: int) -> Iterator[tuple[int, bytes]]:
-        """Yield (log index, events) of the groups after `index`, oldest first.
+        """Yield (log index, events) of the entries after `index`, oldest first.
 
         They are stored from `oldest_index` on.
         """

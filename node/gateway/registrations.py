@@ -33,7 +33,7 @@ ANSWERS: Final = frozenset(
     {events.KEY_REGISTERED, events.REGISTRATION_REFUSED, events.APPROVAL_ANSWERED}
 )
 WORDS_OF_AN_OWNER: Final = 4
-"""That may wait for the log: they go before all orders, and one account must not fill a group."""
+"""That may wait for the log: they go before all orders, and one account must not fill an entry."""
 
 
 class PendingRegistration(NamedTuple):
@@ -149,7 +149,7 @@ class Registrations:
             key = self._view.approval_key(frame)
         else:
             key = self._view.key_by_public(connection.public_key)
-        # A later command in the same group has revoked the key and reused its slot.
+        # A later command in the same entry has revoked the key and reused its slot.
         if key is None:
             self._refuse(connection, refusals.KEY_NOT_REGISTERED, Code.UNKNOWN_KEY)
             return

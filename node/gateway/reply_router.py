@@ -1,4 +1,4 @@
-"""Replies to the connections whose sessions they belong to: one write a session and group."""
+"""Replies to the connections whose sessions they belong to: one write a session and entry."""
 
 from collections.abc import Callable
 from typing import Protocol
@@ -52,7 +52,7 @@ class ReplyRouter:
         return self._takers.get(session)
 
     def publish(self, replies: bytes) -> None:
-        """Send the replies of one group to their connections.
+        """Send the replies of one entry to their connections.
 
         Replies of sessions without a connection are dropped. A refused write closes its connection
         first, because a client would take its replies for outcomes.

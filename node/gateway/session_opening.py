@@ -292,7 +292,7 @@ class SessionOpening:
             self._commands_of_closed.add(connection.session, connection.admitted_before)
 
     def applied(self) -> None:
-        """Continue the logins that waited for the commands of the group just applied."""
+        """Continue the logins that waited for the commands of the entry just applied."""
         self._commands_of_closed.applied()
 
     async def stop(self) -> None:

@@ -6,7 +6,7 @@ from librt.strings import read_i32_le, read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import groups, vault_commands
+from quorumbook.node.domain import entries, vault_commands
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 
 _RECORD_FRAME: Final[i64] = layout.RECORD_FRAME
@@ -45,29 +45,29 @@ def _acts() -> list[bool]:
 
 
 class ActFinder:
-    """Walks the records of groups as `Venue.apply` does."""
+    """Walks the records of entries as `Venue.apply` does."""
 
     def __init__(self) -> None:
         """Store which types of commands are admin commands."""
         self._acts: list[bool] = _acts()
 
-    def find(self, group: bytes) -> list[tuple[int, int]]:
-        """Return (index among the records, offset) of each admin command in `group`.
+    def find(self, entry: bytes) -> list[tuple[int, int]]:
+        """Return (index among the records, offset) of each admin command in `entry`.
 
         Its reply has the same index among the replies.
         """
         found: list[tuple[int, int]] = []
-        end: i64 = len(group)
-        at: i64 = groups.GROUP_HEADER_SIZE
+        end: i64 = len(entry)
+        at: i64 = entries.ENTRY_HEADER_SIZE
         if end < at:
             return found
-        length: i64 = i64(read_i32_le(group, groups.GROUP_LENGTH))
+        length: i64 = i64(read_i32_le(entry, entries.ENTRY_LENGTH))
         if at <= length <= end:
             end = length
         place: i64 = 0
         while at + _RECORD_FRAME + _LEAST_FRAME <= end:
             frame = at + _RECORD_FRAME
-            word = read_i64_le(group, frame)
+            word = read_i64_le(entry, frame)
             length = word & 0xFFFFFFFF
             if length < _LEAST_FRAME or frame + length > end:
                 break

@@ -1,4 +1,4 @@
-"""The orders of a market's book, one by one and nobody's: what the events of a group change.
+"""The orders of a market's book, one by one and nobody's: what the events of an entry change.
 
 Private events say everything that happens to an order. Here it is told again without accounts,
 names and fees, and only of orders that rest.
@@ -44,12 +44,12 @@ ORDERS_PER_FRAME: Final = 2_500
 
 
 class _Book:
-    """The changes of one group to one market's book."""
+    """The changes of one entry to one market's book."""
 
     def __init__(self, market: i64) -> None:
         self.market: i64 = market
         self.orders: BytesWriter = BytesWriter()
-        # The first and the last sequence of the market's data in the group, 0 for none.
+        # The first and the last sequence of the market's data in the entry, 0 for none.
         self.first: i64 = 0
         self.last: i64 = 0
         self.is_touched: bool = False
@@ -63,7 +63,7 @@ class BookOrders:
         self._books: dict[int, _Book] = {}
 
     def add(self, market: int) -> None:
-        """Look at a market from the next group on."""
+        """Look at a market from the next entry on."""
         self._books[market] = _Book(market)
 
     def remove(self, market: int) -> None:
@@ -71,7 +71,7 @@ class BookOrders:
         del self._books[market]
 
     def changes(self, events: bytes) -> list[RoutedEvents]:
-        """Return BOOK_ORDERS frames for each market whose data went on in a group's events."""
+        """Return BOOK_ORDERS frames for each market whose data went on in an entry's events."""
         size: i64 = len(events) if len(self._books) > 0 else 0
         offset: i64 = 0
         touched: list[_Book] = []

@@ -1,4 +1,4 @@
-"""Events of one group, sorted by the stream that each belongs to.
+"""Events of one entry, sorted by the stream that each belongs to.
 
 One scan, and a copy only where someone listens.
 """
@@ -50,7 +50,7 @@ def feed_of(kind: i64) -> i64:
 
 
 class Route:
-    """The events of one group for one stream, as they are collected."""
+    """The events of one entry for one stream, as they are collected."""
 
     def __init__(self, key: i64) -> None:
         """Collect for `key`; nothing yet."""
@@ -59,7 +59,7 @@ class Route:
 
 
 class RoutedEvents:
-    """The events of one group for one stream: whole frames, in order."""
+    """The events of one entry for one stream: whole frames, in order."""
 
     def __init__(self, key: int, frames: bytes) -> None:
         """Store the collected events."""
@@ -81,7 +81,7 @@ class EventRouter:
         self._all: list[int] = [0] * FEED_NUMBERS
 
     def add(self, key: int) -> None:
-        """Collect the events of `key` from the next group on."""
+        """Collect the events of `key` from the next entry on."""
         if key not in self._routes:
             self._routes[key] = Route(key)
             self._count(key, 1)

@@ -71,7 +71,7 @@ class FrameScanner:
     """Splits a client's input into frames, checks them, and turns them into log records.
 
     Call `feed` with each chunk. Afterwards, take `records` (the accepted commands, each preceded by
-    the session, ready for a group), `count` (their number), `messages` (session-layer frames),
+    the session, ready for an entry), `count` (their number), `messages` (session-layer frames),
     `attestations` (ATTEST frames again, because their signatures must be verified), `rules_asked`
     and `rules_sequence` (version and sequence of a RULES_SET, or 0), `contexts` (each TRACE_CONTEXT
     with the start of its command) and `refusal` (0 if none).

@@ -1,4 +1,4 @@
-"""Replies of one group, sorted by the session that each belongs to."""
+"""Replies of one entry, sorted by the session that each belongs to."""
 
 from typing import Final
 
@@ -15,13 +15,13 @@ UNKNOWN_ORDER: Final[i64] = 470
 
 
 class ReplyRuns:
-    """The replies of one group by session.
+    """The replies of one entry by session.
 
     `sessions[i]` gets `frames[i]`, whose newest sequence is `newest[i]`. `refused` has the session
     and the code of each run of replies with a refused write. `missed` has the session and the
     number of replies that say UNKNOWN_ORDER, for each run with any.
 
-    Order within a session is kept. A group of one session costs no copy.
+    Order within a session is kept. An entry of one session costs no copy.
     """
 
     def __init__(self, replies: bytes) -> None:

@@ -1,4 +1,4 @@
-"""The changed pages of a checkpoint, on their way from the event loop to the snapshot file.
+"""The changed pages of a snapshot, on their way from the event loop to the snapshot file.
 
 They may be a quarter of the node's state. So beyond the first megabyte they go to a file in memory
 and not on the heap: the process that writes the snapshot can read that file, and the system gets

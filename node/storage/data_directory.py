@@ -9,8 +9,8 @@ from typing import Final, Self
 
 from blake3 import blake3
 
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.genesis import FIRST_MARK, MARK, Genesis, newer_rules
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.domain.limits import LIMIT_COUNT
 from quorumbook.node.storage import durable

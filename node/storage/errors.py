@@ -116,7 +116,7 @@ class SnapshotFullError(StorageError):
         super().__init__(
             f"no room to commit to {path}: {cause}; the map holds "
             f"{map_size} bytes and the disk has "
-            f"{free_bytes} bytes free; make room: the next checkpoint writes what is owed"
+            f"{free_bytes} bytes free; make room: the next snapshot writes what is owed"
         )
         self.map_size = map_size
         self.free_bytes = free_bytes

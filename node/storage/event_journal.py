@@ -1,6 +1,6 @@
-"""The events of the last groups, within a bound: what feeds, resumes and history read.
+"""The events of the last entries, within a bound: what feeds, resumes and history read.
 
-Keyed by log index within one shard. Events are kept as `apply` wrote them, a group at a time, in
+Keyed by log index within one shard. Events are kept as `apply` wrote them, an entry at a time, in
 chunks, and are never parsed here.
 """
 
@@ -14,8 +14,8 @@ from quorumbook.node.storage.errors import EventsTooOldError
 from quorumbook.node.storage.event_archive import EventArchive
 
 _CHUNK_BYTES: Final = 256 << 10
-_GROUP_OVERHEAD: Final = 128
-"""Memory that a group needs besides its bytes: the object, its index and two list slots."""
+_ENTRY_OVERHEAD: Final = 128
+"""Memory that an entry needs besides its bytes: the object, its index and two list slots."""
 
 
 class EventJournal:
@@ -48,11 +48,11 @@ class EventJournal:
 
     @property
     def size_bytes(self) -> int:
-        """Return the stored bytes: at most the limit, or one group if that alone is larger."""
+        """Return the stored bytes: at most the limit, or one entry if that alone is larger."""
         return self._bytes
 
     def append(self, index: int, events: bytes) -> None:
-        """Store the events of the group at `index`, after all others; b"" uses no memory."""
+        """Store the events of the entry at `index`, after all others; b"" uses no memory."""
         assert index > self.last_index  # The log is applied in order, once.
         self.last_index = index
         if not events:
@@ -66,7 +66,7 @@ class EventJournal:
     def _begin_chunk(self, last_index: int) -> "_Chunk":
         """Give the archive the latest chunk, which ends at `last_index`, and return a new one."""
         if self.archive is not None:
-            self.archive.keep(self._archived_index, last_index, self._chunks[-1].groups)
+            self.archive.keep(self._archived_index, last_index, self._chunks[-1].entries)
             self._archived_index = last_index
         self._chunks[-1].next = chunk = _Chunk()
         self._chunks.append(chunk)
@@ -92,9 +92,9 @@ class EventJournal:
             self.archive.clear()
 
     def since(self, index: int) -> Iterator[tuple[int, bytes]]:
-        """Yield (log index, events) of the groups after `index`, oldest first.
+        """Yield (log index, events) of the entries after `index`, oldest first.
 
-        Groups without events are left out. Raises EventsTooOldError if some of them are no longer
+        Entries without events are left out. Raises EventsTooOldError if some of them are no longer
         stored. Events that are appended while iterating are not included.
         """
         if index + 1 < self.oldest_index:
@@ -107,7 +107,7 @@ class EventJournal:
 
         # The latest chunk ends the search, because no index is after it.
         first = min(bisect_right(range(len(chunks)), index, key=end_of), len(chunks) - 1)
-        return _groups(chunks[first], index, chunks[-1], len(chunks[-1].indexes))
+        return _entries(chunks[first], index, chunks[-1], len(chunks[-1].indexes))
 
     def _shrink(self) -> None:
         while self._bytes > self._most_bytes and len(self._chunks) > 1:
@@ -117,29 +117,29 @@ class EventJournal:
 
 
 class _Chunk:
-    """A run of groups, dropped together."""
+    """A run of entries, dropped together."""
 
     def __init__(self) -> None:
         self.indexes: list[int] = []
-        self.groups: list[bytes] = []
+        self.entries: list[bytes] = []
         self.size = 0
         self.next: _Chunk | None = None
 
     def add(self, index: int, events: bytes) -> int:
-        """Add a group and return by how many bytes the chunk has grown."""
+        """Add an entry and return by how many bytes the chunk has grown."""
         self.indexes.append(index)
-        self.groups.append(events)
-        grown = len(events) + _GROUP_OVERHEAD
+        self.entries.append(events)
+        grown = len(events) + _ENTRY_OVERHEAD
         self.size += grown
         return grown
 
 
-def _groups(
+def _entries(
     chunk: _Chunk | None, index: int, newest: _Chunk, size: int
 ) -> Iterator[tuple[int, bytes]]:
-    """Yield the groups after `index` from `chunk` on, up to the first `size` of `newest`."""
+    """Yield the entries after `index` from `chunk` on, up to the first `size` of `newest`."""
     while chunk is not None:
         end = size if chunk is newest else len(chunk.indexes)
         begin = bisect_right(chunk.indexes, index)
-        yield from islice(zip(chunk.indexes, chunk.groups, strict=True), begin, end)
+        yield from islice(zip(chunk.indexes, chunk.entries, strict=True), begin, end)
         chunk = None if chunk is newest else chunk.next

@@ -22,8 +22,8 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.node.domain import records
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import newer_rules
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.storage import snapshot_file
 from quorumbook.node.storage.errors import (
     NewerVersionError,
@@ -195,7 +195,7 @@ def _what_ended(child: "subprocess.CompletedProcess[bytes]") -> str:
 
 def _engine_digests(pages: Pages) -> tuple[bytes, bytes]:
     # Only the child loads the engine.
-    from quorumbook.node.engine.snapshot.checkpoint import digests  # noqa: PLC0415
+    from quorumbook.node.engine.snapshot.encoder import digests  # noqa: PLC0415
     from quorumbook.node.engine.snapshot.format import SnapshotError  # noqa: PLC0415
 
     try:

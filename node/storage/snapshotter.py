@@ -1,4 +1,4 @@
-"""Makes checkpoints durable while the exchange goes on trading.
+"""Makes snapshots durable while the exchange goes on trading.
 
 The event loop encodes the changed pages in short slices, and a thread has the store commit them.
 `SnapshotPace` spreads both over time if there are many pages.
@@ -8,22 +8,22 @@ import asyncio
 from collections.abc import Callable
 from typing import Final
 
-from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
+from quorumbook.node.engine.snapshot.encoder import Snapshot
 from quorumbook.node.storage.changed_pages import ChangedPages
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_pace import LARGE_PAGES, SLICE_NS, SnapshotPace
 from quorumbook.node.storage.state_store import StateStore
 from quorumbook.node.telemetry.histogram import Histogram
 
-__all__ = ["SLICE_NS", "Checkpointer"]
+__all__ = ["SLICE_NS", "Snapshotter"]
 
 _PAGES_A_STEP: Final = 8
 _ASK_SECONDS: Final = 0.002
 _URGENCY_SECONDS: Final = 0.1
 
 
-class Checkpointer:
-    """Works off one checkpoint at a time. Everything but the commit happens on the loop."""
+class Snapshotter:
+    """Works off one snapshot at a time. Everything but the commit happens on the loop."""
 
     def __init__(
         self,
@@ -45,14 +45,14 @@ class Checkpointer:
         self._on_failed = on_failed
         self._now_ns = now_ns
         self._commit: asyncio.Future[None] | None = None
-        self._encoding: Checkpoint | None = None
+        self._encoding: Snapshot | None = None
         self._next_slice: asyncio.Handle | None = None
         self._changes = ChangedPages()
         self.log_share = log_share
-        """Returns how far the log is on its way to the next checkpoint, from 0 to 1."""
+        """Returns how far the log is on its way to the next snapshot, from 0 to 1."""
         self.large_pages = LARGE_PAGES
-        """Checkpoints with so many changed pages are paced. The simulator lowers it."""
-        self._pace = SnapshotPace(lambda: 0.0, now_ns, is_large=False)  # No checkpoint runs yet.
+        """Snapshots with so many changed pages are paced. The simulator lowers it."""
+        self._pace = SnapshotPace(lambda: 0.0, now_ns, is_large=False)  # No snapshot runs yet.
         self._is_finishing = False
         self._owed: Callable[[], None] | None = None
         self._began_ns = self._all_encoded_ns = self._frozen_pages = 0
@@ -68,12 +68,12 @@ class Checkpointer:
 
     @property
     def busy(self) -> bool:
-        """Return whether a checkpoint is running: then another one is deferred."""
+        """Return whether a snapshot is running: then another one is deferred."""
         return self._encoding is not None or self._commit is not None
 
     @property
     def frozen_pages(self) -> int:
-        """The number of pages in a checkpoint that nodes are encoding; 0 without one.
+        """The number of pages in a snapshot that nodes are encoding; 0 without one.
 
         Other nodes may take longer, so it counts for up to twice this node's time. It also counts
         while the next one is deferred: other nodes have begun that, and this one may at any moment.
@@ -82,11 +82,11 @@ class Checkpointer:
         counts = self._encoding is not None or is_recent or self._owed is not None
         return self._frozen_pages if counts else 0
 
-    def begin(self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
-        """Start a frozen checkpoint; `describe` is called once its digests are known."""
+    def begin(self, snapshot: Snapshot, describe: Callable[[Snapshot], SnapshotMeta]) -> None:
+        """Start a frozen snapshot; `describe` is called once its digests are known."""
         assert not self.busy  # The caller has checked that.
-        self._encoding, self._is_held = checkpoint, False
-        self._frozen_pages = len(checkpoint.frozen)
+        self._encoding, self._is_held = snapshot, False
+        self._frozen_pages = len(snapshot.frozen)
         self._changes = ChangedPages()
         self._began_ns = self._now_ns()
         is_large = self._frozen_pages >= self.large_pages and not self._is_finishing
@@ -94,19 +94,19 @@ class Checkpointer:
         self._next_slice = asyncio.get_running_loop().call_soon(self._slice, describe)
 
     def owe(self, begin: Callable[[], None]) -> None:
-        """Call `begin` as soon as the running checkpoint ends, once for any number of requests."""
+        """Call `begin` as soon as the running snapshot ends, once for any number of requests."""
         assert self.busy  # Otherwise the caller begins at once.
         self._owed = begin
         self.hurry()
 
     def hurry(self) -> None:
-        """Finish the running checkpoint as fast as possible."""
+        """Finish the running snapshot as fast as possible."""
         self._pace.hurry()
 
     def abandon(self) -> None:
         """Drop what is not committed yet: another state has replaced the venue's.
 
-        It came with a durable snapshot, so no checkpoint is deferred either. Nothing here refers to
+        It came with a durable snapshot, so no snapshot is deferred either. Nothing here refers to
         the old state afterwards, so that it can be freed.
         """
         self._owed = self._encoding = None
@@ -116,7 +116,7 @@ class Checkpointer:
             self._next_slice.cancel()
 
     async def finish(self) -> None:
-        """Wait until no checkpoint is running or deferred."""
+        """Wait until no snapshot is running or deferred."""
         self._is_finishing = True
         self.hurry()
         while self.busy:
@@ -124,26 +124,24 @@ class Checkpointer:
                 await asyncio.wait([self._commit])
             await asyncio.sleep(_ASK_SECONDS if self._is_held else 0)
 
-    def _slice(self, describe: Callable[[Checkpoint], SnapshotMeta]) -> None:
+    def _slice(self, describe: Callable[[Snapshot], SnapshotMeta]) -> None:
         assert self._encoding is not None  # `abandon` cancels the next slice.
         try:
             self._advance(self._encoding, describe)
-        except BaseException as error:  # noqa: BLE001 - whatever it is, it must not end checkpoints quietly
+        except BaseException as error:  # noqa: BLE001 - whatever it is, it must not end snapshots quietly
             self._encoding = None
             self._on_failed(error)
 
-    def _advance(
-        self, checkpoint: Checkpoint, describe: Callable[[Checkpoint], SnapshotMeta]
-    ) -> None:
+    def _advance(self, snapshot: Snapshot, describe: Callable[[Snapshot], SnapshotMeta]) -> None:
         begun = now = self._now_ns()
         complete = self._is_held
-        encoded_share = checkpoint.encoded / (self._frozen_pages or 1)
+        encoded_share = snapshot.encoded / (self._frozen_pages or 1)
         work_ns, rest_seconds = self._pace.next_slice(encoded_share)
         while not complete and now - begun < work_ns:
-            complete = checkpoint.step(_PAGES_A_STEP)
+            complete = snapshot.step(_PAGES_A_STEP)
             now = self._now_ns()
-        self._changes.extend(checkpoint.changes)
-        checkpoint.changes.clear()
+        self._changes.extend(snapshot.changes)
+        snapshot.changes.clear()
         now = self._now_ns()
         self.pause_ns_max = max(self.pause_ns_max, now - begun)
         self.pauses.observe(now - begun)
@@ -154,7 +152,7 @@ class Checkpointer:
         if not complete:
             self._next_slice = loop.call_soon(self._slice, describe)
             return
-        meta = describe(checkpoint)
+        meta = describe(snapshot)
         self._is_held = not self.may_commit(meta)
         if self._is_held:
             self._next_slice = loop.call_later(_ASK_SECONDS, self._slice, lambda _done: meta)

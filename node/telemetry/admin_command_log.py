@@ -30,13 +30,13 @@ REGISTRATION: Final = "registration"
 COMPLETE: Final = "acts_complete"
 MISSING: Final = "acts_missing"
 CARRIED: Final = ("index", "place")
-"""The position of the last admin command, because a restarted node applies groups again."""
+"""The position of the last admin command, because a restarted node applies entries again."""
 ACT_ALLOWANCES: Final = {
     ATTEMPT: LogRateLimit(100, 1, ("command", "public_key")),
     REGISTRATION: LogRateLimit(1_000, 1, ("signed", "owner")),
 }
 _ALL: Final = 1 << 31
-"""The position after all records of a group."""
+"""The position after all records of an entry."""
 _NANOSECONDS: Final = 1_000_000
 _RECORD: Final = Struct("<iiihhq")
 _REPLY: Final = Struct("<8xiiqqqq")
@@ -49,7 +49,7 @@ log = structlog.get_logger("audit")
 
 
 class AdminCommandLog:
-    """Finds the admin commands in each applied group, and logs them once.
+    """Finds the admin commands in each applied entry, and logs them once.
 
     Trading commands are not logged here, because they are in the replicated log. A command that its
     key's role does not allow is logged as an *attempt*.
@@ -68,32 +68,32 @@ class AdminCommandLog:
     def begin(self, index: int) -> None:
         """Continue from a state at `index`.
 
-        If it includes groups after the last logged command, log that.
+        If it includes entries after the last logged command, log that.
         """
         if index > self._index:
             self._note(MISSING, after=self._index, index=index, place=_ALL)
             self._index, self._place = index, _ALL
 
-    def applied(self, venue: Venue, group: bytes) -> None:
-        """Log the admin commands of the group that `venue` has just applied."""
+    def applied(self, venue: Venue, entry: bytes) -> None:
+        """Log the admin commands of the entry that `venue` has just applied."""
         index = venue.log_index
-        found = self._finder.find(group)
+        found = self._finder.find(entry)
         executed: set[tuple[int, int]] = set()
         for place, at in found:
             if (index, place) > (self._index, self._place):
-                self._take(venue, group, place, at, executed)
-        if venue.checkpoint_due and index >= self._index:
-            # A node that starts from the checkpoint then knows that nothing was missed.
+                self._take(venue, entry, place, at, executed)
+        if venue.snapshot_due and index >= self._index:
+            # A node that starts from the snapshot then knows that nothing was missed.
             self._note(COMPLETE, index=index, place=_ALL)
             self._index, self._place = index, _ALL
 
     def _take(
-        self, venue: Venue, group: bytes, place: int, at: int, executed: set[tuple[int, int]]
+        self, venue: Venue, entry: bytes, place: int, at: int, executed: set[tuple[int, int]]
     ) -> None:
-        session, _, length, kind, _, sequence = _RECORD.unpack_from(group, at)
+        session, _, length, kind, _, sequence = _RECORD.unpack_from(entry, at)
         if session == 0 and kind in SIZES:
             start = at + RECORD_FRAME
-            self._take_registration(venue, kind, group[start : start + length], place)
+            self._take_registration(venue, kind, entry[start : start + length], place)
             return
         _, code, _, index, result, _ = _REPLY.unpack_from(venue.replies, place * REPLY_SIZE)
         if index != venue.log_index or code in _NOT_RUN or (session, sequence) in executed:
@@ -119,7 +119,7 @@ class AdminCommandLog:
             public_key=key.public_key.hex() if key is not None else "",
             session=session,
             sequence=sequence,
-            body=group[start + COMMAND_BODY : start + length].hex(),
+            body=entry[start + COMMAND_BODY : start + length].hex(),
         )
         self._index, self._place = index, place
 

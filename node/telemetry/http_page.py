@@ -27,7 +27,7 @@ def status_of(now: Readings) -> dict[str, Any]:
     return {
         "build": asdict(now.build),
         **asdict(now.standing),
-        "checkpoint": asdict(now.checkpoint),
+        "checkpoint": asdict(now.snapshot),
         "venue": asdict(now.venue),
         "gateway": asdict(now.gateway),
         "consensus": asdict(now.consensus),

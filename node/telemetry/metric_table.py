@@ -92,14 +92,14 @@ SCALARS: Final = (
         _GAUGE,
         "Log index of the last snapshot on disk",
         "",
-        lambda now: now.checkpoint.index,
+        lambda now: now.snapshot.index,
     ),
     Scalar(
         "quorumbook_checkpoint_interval_bytes",
         _GAUGE,
         "Bytes of log between two snapshots, which grow with a large state",
         "",
-        lambda now: now.checkpoint.interval_bytes,
+        lambda now: now.snapshot.interval_bytes,
     ),
     Scalar(
         "quorumbook_peer_lag_entries",

@@ -37,14 +37,14 @@ class RaftStatus:
 
 
 @dataclass(frozen=True, slots=True)
-class CheckpointReading:
-    """The last durable checkpoint; index 0 and empty digests before the first."""
+class SnapshotReading:
+    """The last durable snapshot; index 0 and empty digests before the first."""
 
     index: int = 0
     state_digest: str = ""
     ledger_digest: str = ""
     interval_bytes: int = 0
-    """The bytes of log between two checkpoints."""
+    """The bytes of log between two snapshots."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,7 +179,7 @@ class Readings:
 
     build: Build
     standing: RaftStatus
-    checkpoint: CheckpointReading
+    snapshot: SnapshotReading
     venue: VenueReading
     gateway: GatewayReading
     consensus: ConsensusReading

@@ -1,7 +1,7 @@
 """Which commands are traced, and what happened to them on this node as the leader.
 
 Nothing is looked for in a log entry: a traced command waits beside its connection until its reply
-passes, and takes the times of its group from `StageClock`.
+passes, and takes the times of its entry from `StageClock`.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ from quorumbook.node.telemetry.traced_batches import TracedBatches
 if TYPE_CHECKING:
     from quorumbook.node.environment import Environment
     from quorumbook.node.protocol.framing import FrameScanner
-    from quorumbook.node.telemetry.stages import GroupTimes, StageClock
+    from quorumbook.node.telemetry.stages import EntryTimes, StageClock
     from quorumbook.node.telemetry.trace_exporter import TraceExporter
 
 TRACES_A_SECOND: Final = 200
@@ -42,7 +42,7 @@ _STAGES: Final = 4
 _QUORUM: Final = 2
 """The place of this stage."""
 _NEWS_KEPT: Final = 64
-"""Of each node. A group waits for a few at most."""
+"""Of each node. An entry waits for a few at most."""
 _START_OF_FIRST: Final = RECORD_FRAME + COMMAND_SEQUENCE + 8
 """Where the sequence of a chunk's first record ends."""
 
@@ -69,9 +69,9 @@ class CommandTrace(NamedTuple):
     sequence: int
     log_index: int
     code: int
-    group: GroupTimes | None
+    entry: EntryTimes | None
     stored_at: dict[int, int]
-    """By node, and only for those whose disk had the group before the reply."""
+    """By node, and only for those whose disk had the entry before the reply."""
     replied_ns: int
     wall_ns: int
     """What to add to the other times to get ns since 1970."""
@@ -80,7 +80,7 @@ class CommandTrace(NamedTuple):
 
     def spans(self) -> Iterator[Span]:
         """Yield a span for the command, and one below it for each stage."""
-        command, group = self.command, self.group
+        command, entry = self.command, self.entry
         yield self._span(
             0,
             command.parent,
@@ -95,18 +95,18 @@ class CommandTrace(NamedTuple):
                 **({"quorumbook.order": str(self.order_id)} if self.order_id else {}),
             },
         )
-        if group is None:
+        if entry is None:
             return
         stages = {
-            "waiting": (command.received_ns, group.proposed_ns),
-            "quorum": (group.proposed_ns, group.committed_ns),
-            "apply": (group.committed_ns, group.applied_ns),
-            "reply": (group.applied_ns, self.replied_ns),
+            "waiting": (command.received_ns, entry.proposed_ns),
+            "quorum": (entry.proposed_ns, entry.committed_ns),
+            "apply": (entry.committed_ns, entry.applied_ns),
+            "reply": (entry.applied_ns, self.replied_ns),
         }
         for number, (name, times) in enumerate(stages.items(), 1):
             yield self._span(number, self.span_id, name, times)
         for node, at_ns in self.stored_at.items():
-            times = group.proposed_ns, at_ns
+            times = entry.proposed_ns, at_ns
             yield self._span(_STAGES + node, self._id(_QUORUM), f"journal of node {node}", times)
 
     def _id(self, number: int) -> bytes:
@@ -219,7 +219,7 @@ class Tracer:
     def _export(self, command: TracedCommand, session: int, reply: bytes, now_ns: int) -> None:
         wall_ns = self._surroundings.wall_ns()
         span_id = self._surroundings.random_bytes(SPAN_ID_SIZE)
-        group, log_index = self._stages.times(), field_i64(reply, REPLY_LOG_INDEX)
+        entry, log_index = self._stages.times(), field_i64(reply, REPLY_LOG_INDEX)
         self._stages.link(command.trace_id.hex(), wall_ns)
         is_order = command.kind in _PLACING and field_i32(reply, REPLY_CODE) == Code.OK
         order_id = field_i64(reply, REPLY_RESULT) if is_order else 0
@@ -232,21 +232,21 @@ class Tracer:
                 field_i64(reply, REPLY_SEQUENCE),
                 log_index,
                 field_i32(reply, REPLY_CODE),
-                group,
-                self._stored_at(log_index, group),
+                entry,
+                self._stored_at(log_index, entry),
                 now_ns,
                 wall_ns - now_ns,
                 order_id,
             )
         )
 
-    def _stored_at(self, log_index: int, group: GroupTimes | None) -> dict[int, int]:
-        """Return when each node had a group on its disk, as far as that is known by now."""
+    def _stored_at(self, log_index: int, entry: EntryTimes | None) -> dict[int, int]:
+        """Return when each node had an entry on its disk, as far as that is known by now."""
         found: dict[int, int] = {}
-        if group is not None:
+        if entry is not None:
             for node, news in self._stored.items():
                 for last_index, at_ns in news:
-                    if last_index >= log_index and at_ns > group.proposed_ns:
+                    if last_index >= log_index and at_ns > entry.proposed_ns:
                         found[node] = at_ns
                         break
         return found

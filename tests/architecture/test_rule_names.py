@@ -6,7 +6,7 @@ import re
 import pytest
 
 from quorumbook.node.domain import since
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.paths import ROOT
 
 PACKAGES = ("node", "client", "cluster")

@@ -17,11 +17,11 @@ from quorumbook.cluster.demo.load.flow import Flow, read_flow
 from quorumbook.cluster.demo.load.flow_frames import FRAME_SIZE, PARTICIPANTS, encode
 from quorumbook.cluster.demo.load.flow_generator import generate_flow
 from quorumbook.node._pure import build_form
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.settlement.fallback_prices import FALLBACK_REVISION
 from quorumbook.node.engine.settlement.pieces import ROOT_VERSION
 from quorumbook.node.engine.venue import Venue
@@ -145,7 +145,7 @@ def _setup(flow: Flow, out: CommandFrames, *, bound: bool) -> list[bytes]:
         out.account_open(terms.NET, identity[12:], identity)
         if not bound:
             out.deposit(number, DEPOSIT_MICRO_USDC, number)
-    return [build_group([opening], 1, STAMP_NS), markets, _group_of(out)]
+    return [build_entry([opening], 1, STAMP_NS), markets, _group_of(out)]
 
 
 def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
@@ -155,7 +155,7 @@ def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
     out.key_grant(terms.REPLICA, 0, REPLICA_KEY)
     venue.apply(4, _group_of(out))
     opening = encode_session_open(REPLICA_KEY, 8_192, bytes(32), bytes(64))
-    venue.apply(5, build_group([opening], 1, STAMP_NS))
+    venue.apply(5, build_entry([opening], 1, STAMP_NS))
     seen, value = CommandFrames(1), DEPOSIT_MICRO_USDC.to_bytes(32, "big")
     for number in range(1, PARTICIPANTS + 1):
         owner = number.to_bytes(20, "big")
@@ -165,7 +165,7 @@ def _fund_by_vault(venue: Venue, out: CommandFrames) -> None:
 
 def _group_of(out: CommandFrames, session: int = 1) -> bytes:
     records = records_of(session, out.take())
-    return build_group(records, len(records), STAMP_NS)
+    return build_entry(records, len(records), STAMP_NS)
 
 
 def _groups(flow: Flow, sequence: int, size: int = GROUP_COMMANDS) -> list[bytes]:
@@ -175,7 +175,7 @@ def _groups(flow: Flow, sequence: int, size: int = GROUP_COMMANDS) -> list[bytes
     )
     records = [SESSION + frames[at : at + FRAME_SIZE] for at in range(0, len(frames), FRAME_SIZE)]
     parts = [records[at : at + size] for at in range(0, len(records), size)]
-    return [build_group(part, len(part), STAMP_NS + number) for number, part in enumerate(parts)]
+    return [build_entry(part, len(part), STAMP_NS + number) for number, part in enumerate(parts)]
 
 
 if __name__ == "__main__":

@@ -34,7 +34,7 @@ from quorumbook.cluster.services.markets.maker.spreads import Situation, spread_
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
 from quorumbook.cluster.services.markets.model import MarketPlan, Rule
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.records.account import Account
 from quorumbook.node.protocol import messages

@@ -27,7 +27,7 @@ from quorumbook.cluster.demo.load.flow_generator import generate_flow
 from quorumbook.cluster.operations.deploy.history import start_history
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.cluster.services.history.writer import HistoryWriter
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.protocol.event_routes import event_count
 from tests.benchmarks.stage import GROUP_COMMANDS, PUBLISHED_RULES, SESSION, Stage
@@ -80,7 +80,7 @@ def events_of(commands: int) -> Parts:
     records = records_of(SESSION, frames)
     for at in range(0, len(records), GROUP_COMMANDS):
         part = records[at : at + GROUP_COMMANDS]
-        recorded.apply(build_group(part, len(part), recorded.venue.stamp_ns + 1))
+        recorded.apply(build_entry(part, len(part), recorded.venue.stamp_ns + 1))
     recorded.cut()
     return recorded.parts
 

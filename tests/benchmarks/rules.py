@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node._pure import build_form
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, limits, terms
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -145,7 +145,7 @@ def approved(stage: Stage) -> Orders:
         grant = Registration(domain, owner, BROKER_KEY, Rights.TRADE, 2**62, 1)
         body = Approval(grant, 1, 0, 0, HOUR_NS, 10**12, 10**15, (1,)).body(b"verified")
         record = encode_key_register(encode_approve(1, body))
-        stage.apply(build_group([record], 1, stage.venue.stamp_ns + 1))
+        stage.apply(build_entry([record], 1, stage.venue.stamp_ns + 1))
     return Orders(keys=(BROKER_KEY, BROKER_KEY), slot=1)
 
 
@@ -215,7 +215,7 @@ def _apply_pairs(rule: Callable[[Stage], Orders]) -> None:
     orders = rule(stage)
     stage.run()
     opened = [encode_session_open(key, 8_192, bytes(32), bytes(64)) for key in orders.keys]
-    stage.apply(build_group(opened, 2, stage.venue.stamp_ns + 1))
+    stage.apply(build_entry(opened, 2, stage.venue.stamp_ns + 1))
     maker, taker = CommandFrames(1), CommandFrames(1)
     maker.slot = taker.slot = orders.slot
     for first in range(0, PAIRS, GROUP_PAIRS):
@@ -228,7 +228,7 @@ def _apply_pairs(rule: Callable[[Stage], Orders]) -> None:
             for pair in zip(records_of(2, maker.take()), records_of(3, taker.take()), strict=True)
             for record in pair
         ]
-        stage.apply(build_group(records, len(records), stage.venue.stamp_ns + 10**9))
+        stage.apply(build_entry(records, len(records), stage.venue.stamp_ns + 10**9))
     assert sum(stage.venue.rejections) == 0
     assert stage.venue.state.treasury.fills == PAIRS
 

@@ -18,7 +18,7 @@ from time import perf_counter_ns
 
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.node._pure import build_form
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
 from tests.benchmarks.stage import PUBLISHED_RULES, Stage
 
@@ -143,7 +143,7 @@ def _background_job(stage: Stage, command: int) -> Figure:
     (first,) = stage.groups()
     spans = [_span_ns(stage, first)]
     while stage.venue.work_pending:
-        spans.append(_span_ns(stage, build_group([], 0, stage.venue.stamp_ns + 1)))
+        spans.append(_span_ns(stage, build_entry([], 0, stage.venue.stamp_ns + 1)))
     gc.enable()
     gc.unfreeze()
     return _spread(spans)

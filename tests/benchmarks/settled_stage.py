@@ -6,10 +6,10 @@ from struct import Struct
 from typing import Final
 
 from quorumbook.cluster.runtime.chain.typed_data import entry_hash
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.records.vault import Vault
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -182,4 +182,4 @@ class SettledVenue:
 
     def _apply(self, records: list[bytes], after_ns: int = 0) -> None:
         stamp_ns = max(self.venue.stamp_ns, _STAMP_NS) + after_ns
-        self.venue.apply(self.venue.log_index + 1, build_group(records, len(records), stamp_ns))
+        self.venue.apply(self.venue.log_index + 1, build_entry(records, len(records), stamp_ns))

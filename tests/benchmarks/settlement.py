@@ -10,8 +10,8 @@ from random import Random
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.runtime.output.console import print_table
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import BATCH_GAS, BATCHES_PENDING
 from tests.benchmarks.crowds import CROWDS, Crowd
 from tests.benchmarks.settled_stage import SettledVenue

@@ -19,8 +19,8 @@ from quorumbook.chaos.simulation.scripts.script import Script
 from quorumbook.chaos.simulation.seed_run import _bury
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.output.console import print_table
-from quorumbook.node.consensus.log_group import build_group
-from quorumbook.node.consensus.raft.raft_core import GROUP
+from quorumbook.node.consensus.log_entry import build_entry
+from quorumbook.node.consensus.raft.raft_core import COMMANDS
 from quorumbook.node.consensus.raft.timing import Timing
 from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.by_turns import COMPARISONS, ratios_of, sdk, take_turns
@@ -69,8 +69,8 @@ def _commit_times_ms(script: Script, entries: int, *, stalls: bool) -> Iterator[
         elif end_stall is not None and number % _STALL_EVERY == _STALL_LASTS:
             end_stall()
         began_ns = scheduler.now_ns
-        group = build_group([], 0, leader.clock.next_stamp_ns(), rules_version=rules)
-        index = leader._core.propose(GROUP + group)
+        group = build_entry([], 0, leader.clock.next_stamp_ns(), rules_version=rules)
+        index = leader._core.propose(COMMANDS + group)
         leader.schedule_pass()
         while leader.commit_index < index:
             script.wait(_STEP)

@@ -1,9 +1,9 @@
 """A venue for benchmarks, with funded accounts and open markets."""
 
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
@@ -29,7 +29,7 @@ class Stage:
         self.venue = Venue(Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits(), rules))
         self.frames = CommandFrames(1)
         opening = encode_session_open(OPERATOR_KEY, 8_192, bytes(32), bytes(64))
-        self.venue.apply(1, build_group([opening], 1, STAMP_NS))
+        self.venue.apply(1, build_entry([opening], 1, STAMP_NS))
         for number in range(1, accounts + 1):
             identity = number.to_bytes(32, "big")
             self.frames.account_open(terms.NET, identity[12:], identity)
@@ -46,7 +46,7 @@ class Stage:
         """Return the commands written since the last call, split into log entries."""
         records = records_of(SESSION, self.frames.take())
         parts = [records[at : at + GROUP_COMMANDS] for at in range(0, len(records), GROUP_COMMANDS)]
-        return [build_group(part, len(part), self.venue.stamp_ns + 1) for part in parts]
+        return [build_entry(part, len(part), self.venue.stamp_ns + 1) for part in parts]
 
     def apply(self, group: bytes) -> None:
         """Apply the next log entry."""

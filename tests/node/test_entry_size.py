@@ -1,4 +1,4 @@
-"""The leader makes small groups only while large ones would be slow."""
+"""The leader makes small entries only while large ones would be slow."""
 
 import asyncio
 from collections.abc import Iterator
@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import CHECKPOINT_BYTES
 from quorumbook.node.engine.records.client_order_ids import ClientOrderIds, RecentIds
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.group_size import DOUBLING_NS, MANY_PAGES, SNAPSHOT_BYTES, GroupSize
+from quorumbook.node.entry_size import DOUBLING_NS, MANY_PAGES, SNAPSHOT_BYTES, EntrySize
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
-from tests.support.node.parts import eager_checkpointer
+from tests.support.node.parts import eager_snapshotter
 from tests.support.node.small_venue import lone_machine
 
 FULL = 256_000
@@ -28,13 +28,13 @@ class Leader:
     def __init__(self, store: SnapshotStore) -> None:
         self.now_ns = self.used_ns = 1
         self.venue = Venue(Genesis(bytes(16), 0, bytes(32), default_limits(), NEWEST_RULES))
-        self.checkpointer = eager_checkpointer(store, print, print, lambda: self.now_ns)
+        self.snapshotter = eager_snapshotter(store, print, print, lambda: self.now_ns)
         self.stages = StageClock(lambda: self.now_ns, lambda: self.used_ns)
-        machine = lone_machine(self.venue, EventJournal(0, 1 << 20), self.checkpointer, self.stages)
-        self.size = GroupSize(machine, lambda: self.now_ns)
+        machine = lone_machine(self.venue, EventJournal(0, 1 << 20), self.snapshotter, self.stages)
+        self.size = EntrySize(machine, lambda: self.now_ns)
 
     def after(self, size: int, used_ms: int, waited_ms: int = 0) -> int:
-        """Return the size that follows such a group."""
+        """Return the size that follows such an entry."""
         self.stages.committed(0, 1, size)
         self.used_ns += used_ms * 1_000_000
         self.now_ns += (used_ms + waited_ms) * 1_000_000
@@ -85,17 +85,17 @@ def test_lasting_expensive_commands_keep_groups_short(leader: Leader) -> None:
 
 def test_groups_are_small_before_and_during_a_large_snapshot(leader: Leader) -> None:
     state = leader.venue.state
-    state.checkpoint_bytes = state.limits[CHECKPOINT_BYTES] - 2 * FULL
+    state.bytes_since_snapshot = state.limits[CHECKPOINT_BYTES] - 2 * FULL
     assert leader.size.next(FULL, 3) == FULL
     for number in range(MANY_PAGES):
         state.touch(RecentIds(number, ClientOrderIds()))
     assert [leader.size.next(FULL, in_flight) for in_flight in (1, 2)] == [FULL, SNAPSHOT_BYTES]
 
     async def encode() -> None:
-        leader.checkpointer.begin(leader.venue.freeze(), lambda _done: pytest.fail("no slice runs"))
+        leader.snapshotter.begin(leader.venue.freeze(), lambda _done: pytest.fail("no slice runs"))
         leader.now_ns += 100 * DOUBLING_NS
         assert leader.size.next(FULL, 0) == SNAPSHOT_BYTES
-        leader.checkpointer.abandon()
+        leader.snapshotter.abandon()
 
     asyncio.run(encode())
     leader.now_ns += 4 * DOUBLING_NS

@@ -104,7 +104,7 @@ def test_state_that_a_snapshot_replaces_is_freed(
     async def replace() -> None:
         if is_saving:
             machine.apply(3, 1, group_of(lambda out: out.checkpoint(), 13, 3))
-            assert machine._checkpointer.busy
+            assert machine._snapshotter.busy
         machine.restore_from(tmp_path)
 
     machine.reload = lambda: Venue(GENESIS)

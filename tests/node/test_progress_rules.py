@@ -36,7 +36,7 @@ class Node:
         self.journal = SimpleNamespace(flushing=False, synced_index=5)
         self.stats = SimpleNamespace(flushes=0)
         self.backpressure = SimpleNamespace(
-            group_bytes=lambda _: self.room, is_behind=lambda one, _: one.is_behind
+            entry_bytes=lambda _: self.room, is_behind=lambda one, _: one.is_behind
         )
         self.guard = SimpleNamespace(
             leader_commit=(9, 0),

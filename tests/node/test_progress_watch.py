@@ -7,8 +7,8 @@ import pytest
 
 from quorumbook.chaos.simulation.host import Host, restart_host
 from quorumbook.node.assembly import Assembly
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.encoding import encode_resume
@@ -135,7 +135,7 @@ def test_resume_comes_first_after_a_pause_by_backpressure(
     monkeypatch.setattr(exchange.replay, "feed", fed)
     assert exchange.becomes_post_only(1)
     (first,) = fed.call_args_list[0].args[0]
-    assert first.payload[GROUP_HEADER_SIZE:].startswith(encode_resume())
+    assert first.payload[ENTRY_HEADER_SIZE:].startswith(encode_resume())
     exchange.run(2)
     assert not trouble(leader)
     assert not exchange.becomes_post_only(0.1)

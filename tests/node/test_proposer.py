@@ -5,8 +5,8 @@ from time import monotonic_ns
 
 import pytest
 
-from quorumbook.node.consensus.log_group import group_stamp_ns
-from quorumbook.node.domain.groups import GROUP_COUNT
+from quorumbook.node.consensus.log_entry import entry_stamp_ns
+from quorumbook.node.domain.entries import ENTRY_COUNT
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.storage.snapshot_store import SnapshotStore
 from quorumbook.node.telemetry.stages import StageClock
@@ -34,16 +34,16 @@ def test_proposed_entry_holds_the_timestamp_and_the_queued_commands(
     proposer.take = lambda _most: waiting.pop() if waiting else None
     proposer.waiting = lambda: len(waiting)
     proposer.stamp = lambda: 77
-    had_group = proposer.has_group()
-    group = proposer.take_group(1_000)
+    had_entry = proposer.has_entry()
+    entry = proposer.take_entry(1_000)
     store.close()
 
-    assert had_group
-    assert not proposer.has_group()
-    assert group is not None
-    assert group_stamp_ns(group) == 77
-    assert int.from_bytes(group[GROUP_COUNT : GROUP_COUNT + 4], "little") == 3
-    assert proposer.take_group(1_000) is None
+    assert had_entry
+    assert not proposer.has_entry()
+    assert entry is not None
+    assert entry_stamp_ns(entry) == 77
+    assert int.from_bytes(entry[ENTRY_COUNT : ENTRY_COUNT + 4], "little") == 3
+    assert proposer.take_entry(1_000) is None
 
 
 def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_path: Path) -> None:
@@ -66,7 +66,7 @@ def test_entry_size_is_reduced_temporarily_after_a_slow_entry(venue: Venue, tmp_
         now[0] += took_ns
         machine.stages.applied()
         now[0] += later_ns
-        proposer.take_group(256_024)
+        proposer.take_entry(256_024)
     store.close()
 
     assert asked == [256_000, 19_976, 19_976, 4_072, 256_000]
@@ -98,15 +98,15 @@ def test_few_commands_wait_only_for_a_commit_that_is_near(
     machine.stages = StageClock(lambda: now[0])
     proposer = idle_proposer(machine, lambda: now[0])
     proposer.take = lambda _most: ([], 0)
-    proposer.take_group(1_000)
+    proposer.take_entry(1_000)
     now[0] += commit_ms * 1_000_000
     machine.stages.committed(0, 0, 24)
-    proposer.take_group(1_000)
+    proposer.take_entry(1_000)
 
     now[0] += later_ms * 1_000_000
     proposer.waiting, proposer.in_flight = lambda: waiting, lambda: in_flight
 
-    assert proposer.has_group() == is_proposed
+    assert proposer.has_entry() == is_proposed
 
 
 @pytest.mark.parametrize(
@@ -127,12 +127,12 @@ def test_commands_share_one_entry_in_flight_under_heavy_load(
     proposer.take = lambda _most: ([], per_second // 200)
     for _ in range(200):
         now[0] += 5_000_000
-        proposer.take_group(1_000)
+        proposer.take_entry(1_000)
 
     now[0] += later_ms * 1_000_000
     proposer.waiting, proposer.in_flight = lambda: waiting, lambda: 1
 
-    assert proposer.has_group() == is_proposed
+    assert proposer.has_entry() == is_proposed
 
 
 @pytest.mark.parametrize(
@@ -168,12 +168,12 @@ def test_many_signed_writes_wait_for_a_near_commit_or_for_a_third_of_a_distant_o
     proposer.take = lambda _most: ([b"w" * 192] * writes, 2 * writes)
     for _ in range(200):
         now[0] += 5_000_000
-        proposer.take_group(1_000)
+        proposer.take_entry(1_000)
 
     now[0] += later_ms * 1_000_000
     proposer.waiting, proposer.in_flight = lambda: 100, lambda: in_flight
 
-    assert proposer.has_group() == is_proposed
+    assert proposer.has_entry() == is_proposed
 
 
 def test_empty_entries_are_proposed_while_background_jobs_are_pending(
@@ -185,18 +185,18 @@ def test_empty_entries_are_proposed_while_background_jobs_are_pending(
     proposer.stamp = lambda: 9
     flying = [0]
     proposer.in_flight = lambda: flying[0]
-    before = proposer.take_group(1_000)
+    before = proposer.take_entry(1_000)
     venue.state.jobs.add(1, 1, 0)
     flying[0] = 1
-    had_group = proposer.has_group()
-    during = proposer.take_group(1_000)
+    had_entry = proposer.has_entry()
+    during = proposer.take_entry(1_000)
     flying[0] = 0
-    has_group = proposer.has_group()
-    empty = proposer.take_group(1_000)
+    has_entry = proposer.has_entry()
+    empty = proposer.take_entry(1_000)
     store.close()
 
-    assert (had_group, has_group) == (False, True)
+    assert (had_entry, has_entry) == (False, True)
     assert before is None
     assert during is None
     assert empty is not None
-    assert int.from_bytes(empty[GROUP_COUNT : GROUP_COUNT + 4], "little") == 0
+    assert int.from_bytes(empty[ENTRY_COUNT : ENTRY_COUNT + 4], "little") == 0

@@ -4,7 +4,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from quorumbook.node.consensus.raft.peer_rules import OwnRules, PeerRules
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.rules_build import RELEASED_RULES, rules_build
 
 

@@ -16,7 +16,7 @@ from quorumbook.node.assembly import Assembly
 from quorumbook.node.consensus.journal.synced_position import SyncedPosition
 from quorumbook.node.consensus.journal_check import JournalLoss
 from quorumbook.node.domain import records
-from quorumbook.node.engine.snapshot.checkpoint import Checkpoint, digests
+from quorumbook.node.engine.snapshot.encoder import Snapshot, digests
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.gateway.interfaces import QueryResult
 from quorumbook.node.gateway.queries.venue_reads import VenueReads
@@ -24,7 +24,7 @@ from quorumbook.node.machine import DivergenceAlarm
 from quorumbook.node.protocol import messages
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
-from tests.support.node.parts import eager_checkpointer, reads_of
+from tests.support.node.parts import eager_snapshotter, reads_of
 from tests.support.node.small_venue import (
     GENESIS,
     GENESIS_HASH,
@@ -50,7 +50,7 @@ def test_checkpoint_saves_the_state_at_its_index_while_entries_are_applied(
         machine, durable, published = machine_of(venue, store)
         machine.apply(3, 1, group_of(lambda out: out.checkpoint(), 13, 3))
         machine.apply(4, 1, group_of(lambda out: out.cancel_all(1, 0, 0, 0), 14, 4))
-        await machine._checkpointer.finish()
+        await machine._snapshotter.finish()
         assert published == [48, 48]
         return durable
 
@@ -75,7 +75,7 @@ def test_checkpoints_requested_during_a_write_are_merged_into_one(
         machine.apply(3, 1, group_of(lambda out: out.checkpoint(), 13, 3))
         machine.apply(4, 1, group_of(lambda out: out.checkpoint(), 14, 4))
         machine.apply(5, 1, group_of(lambda out: out.checkpoint(), 15, 5))
-        await machine._checkpointer.finish()
+        await machine._snapshotter.finish()
         return durable
 
     durable = asyncio.run(run())
@@ -95,7 +95,7 @@ def test_snapshot_install_cancels_pending_checkpoints(venue: Venue, tmp_path: Pa
         machine.apply(3, 1, group_of(lambda out: out.checkpoint(), 13, 3))
         machine.apply(4, 1, group_of(lambda out: out.checkpoint(), 14, 4))
         machine.restore_from(tmp_path)
-        await machine._checkpointer.finish()
+        await machine._snapshotter.finish()
         return durable
 
     durable = asyncio.run(run())
@@ -120,16 +120,16 @@ def test_error_at_any_step_of_a_checkpoint_is_reported(
         store.commit = fail  # type: ignore[assignment, method-assign]
 
     async def run() -> None:
-        describe: Callable[[Checkpoint], SnapshotMeta] = meta_of
+        describe: Callable[[Snapshot], SnapshotMeta] = meta_of
         if where == "describe":
             describe = fail
         on_durable = fail if where == "on_durable" else lambda *_: None
-        checkpointer = eager_checkpointer(store, on_durable, errors.append, monotonic_ns)
-        checkpointer.begin(venue.freeze(), describe)
+        snapshotter = eager_snapshotter(store, on_durable, errors.append, monotonic_ns)
+        snapshotter.begin(venue.freeze(), describe)
         if where == "owed":
-            checkpointer.owe(fail)
-        await checkpointer.finish()
-        assert not checkpointer.busy
+            snapshotter.owe(fail)
+        await snapshotter.finish()
+        assert not snapshotter.busy
 
     asyncio.run(run())
     store.close()
@@ -143,15 +143,15 @@ def test_frozen_pages_count_while_the_next_checkpoint_is_deferred(
     store = SnapshotStore(tmp_path, genesis_hash=GENESIS_HASH)
 
     async def run() -> None:
-        checkpointer = eager_checkpointer(store, lambda *_: None, lambda _: None, lambda: 0)
-        checkpointer.begin(venue.freeze(), meta_of)
-        pages = checkpointer.frozen_pages
+        snapshotter = eager_snapshotter(store, lambda *_: None, lambda _: None, lambda: 0)
+        snapshotter.begin(venue.freeze(), meta_of)
+        pages = snapshotter.frozen_pages
         await asyncio.sleep(0)  # The clock stands still, so one slice encodes all pages.
-        assert checkpointer.frozen_pages == 0
-        checkpointer.owe(lambda: None)
-        assert checkpointer.frozen_pages == pages > 0
-        await checkpointer.finish()
-        assert checkpointer.frozen_pages == 0
+        assert snapshotter.frozen_pages == 0
+        snapshotter.owe(lambda: None)
+        assert snapshotter.frozen_pages == pages > 0
+        await snapshotter.finish()
+        assert snapshotter.frozen_pages == 0
 
     asyncio.run(run())
     store.close()

@@ -19,7 +19,7 @@ from quorumbook.cluster.services.settlement.bound_vault import (
     bound_vault,
 )
 from quorumbook.contracts import deploy
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.released import comparison
 from tests.released.installed import SECONDS_MAX, Cluster, Installed, unpack_cluster
 from tests.released.release import Release

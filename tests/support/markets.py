@@ -18,8 +18,8 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client
 from quorumbook.cluster.runtime.venue.deposits import credit
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue
 from tests.support.node.single_node import CLUSTER_ID, OPERATOR, SingleNode, set_leader
 

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.local.deployment import (
     open_deployment,
 )
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.waiting import PATIENCE_SECONDS, wait_until
 
 settle = wait_until

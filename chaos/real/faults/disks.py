@@ -28,8 +28,8 @@ from quorumbook.chaos.real.node_process import (
 from quorumbook.chaos.real.threads import run_in_threads
 from quorumbook.chaos.real.tracer import tampering
 from quorumbook.cluster.runtime.local.deployment import genesis_limits
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
-from quorumbook.node.domain.groups import NEWEST_RULES
 
 _SYNCS: Final = "fdatasync,io_submit"
 """System calls that sync long and short flushes of the journal. strace counts each by itself."""

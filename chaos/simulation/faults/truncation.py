@@ -10,7 +10,7 @@ from quorumbook.node.consensus.errors import ConsensusError
 from quorumbook.node.consensus.journal.journal_recovery import recover
 from quorumbook.node.consensus.journal.journal_segment import SEGMENT_HEADER_SIZE, segment_name
 from quorumbook.node.consensus.journal.synced_position import POSITION_FILE, read_position
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 
 def truncate_one(injection: Injection) -> None:

@@ -33,9 +33,9 @@ class ExactlyOnce(Invariant):
         table = ExecutionTable(0)
         effect = RetryEffect(LogReplay(cluster.setting.genesis))
         for applied in cluster.log.in_order():
-            records, replies = list(records_of(applied.group)), list(replies_of(applied.replies))
+            records, replies = list(records_of(applied.entry)), list(replies_of(applied.replies))
             table.feed_records(applied.index, records, replies)
-            effect.feed_records(applied.index, applied.group, records, replies, applied.events)
+            effect.feed_records(applied.index, applied.entry, records, replies, applied.events)
         check = AcknowledgementCheck(table)
         for client in cluster.clients:
             check.take(client.history)

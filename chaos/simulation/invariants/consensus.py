@@ -6,7 +6,7 @@ from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.node.consensus.journal.journal import Journal
-from quorumbook.node.consensus.log_group import group_stamp_ns
+from quorumbook.node.consensus.log_entry import entry_stamp_ns
 from quorumbook.node.consensus.peers.peer_messages import Appended, Vote
 from quorumbook.node.consensus.raft.raft_core import LEADER
 
@@ -101,15 +101,15 @@ class LeaderCompleteness(Invariant):
     name = "leaders know all"
 
     def state_changed(self, host: Host, state: int) -> None:
-        """Look at the newest group applied: the log before it is the same by its rules."""
+        """Look at the newest entry applied: the log before it is the same by its rules."""
         if state != LEADER or host.node is None:
             return
         journal = host.node.replica.journal
         self._check_lists(host.number, journal)
-        groups = self.cluster.log.by_index
-        newest = groups.get(self.cluster.log.last_index)
+        entries = self.cluster.log.by_index
+        newest = entries.get(self.cluster.log.last_index)
         while newest is not None and newest.term > journal.term:
-            newest = groups.get(newest.index - 1)
+            newest = entries.get(newest.index - 1)
         if newest is None:
             return
         self.require(
@@ -131,7 +131,7 @@ class LeaderCompleteness(Invariant):
 
 
 class ReplicasAgree(Invariant):
-    """Every replica applies the same group at an index and gets the same digest."""
+    """Every replica applies the same entry at an index and gets the same digest."""
 
     name = "one log"
 
@@ -141,7 +141,7 @@ class ReplicasAgree(Invariant):
             return
         known = self.cluster.log.by_index[applied.index]
         self.require(
-            known.group == applied.group,
+            known.entry == applied.entry,
             f"nodes {known.by} and {host.number} applied different groups at {applied.index}",
         )
         self.require(
@@ -193,7 +193,7 @@ class LogTimeAdvances(Invariant):
         del host
         if not first:
             return
-        stamp_ns = group_stamp_ns(applied.group)
+        stamp_ns = entry_stamp_ns(applied.entry)
         step_ns = stamp_ns - self._last_ns
         self._last_ns = stamp_ns
         self.require(step_ns >= 0, f"entry {applied.index} goes back in time")
@@ -251,7 +251,7 @@ class DurableOnAQuorum(Invariant):
             self._check(f"node {host.number} applied", applied.index, applied.term)
 
     def committed(self, host: Host, index: int) -> None:
-        """Look at every disk: the entry may be a member list, which is not applied as a group."""
+        """Look at every disk: the entry may be a member list, which the venue does not apply."""
         assert host.node is not None
         term = host.node.replica.journal.term_at(index)
         self._check(f"node {host.number} committed", index, term)

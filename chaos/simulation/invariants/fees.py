@@ -89,7 +89,7 @@ class FeesAreAsAgreed(Invariant):
         """What that comes to and was not received yet."""
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
-        """Find the orders of the group that replace others."""
+        """Find the orders of the entry that replace others."""
         del host
         if first:
             self._replacements = replacements_of(applied)

@@ -53,7 +53,7 @@ class FillsAreFair(Invariant):
         """Orders in a taker delay, which since rules 6 pass over owners that they have not met."""
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
-        """Find the orders of the group that replace others."""
+        """Find the orders of the entry that replace others."""
         del host
         if first:
             self._replacements = replacements_of(applied)

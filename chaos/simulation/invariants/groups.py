@@ -48,7 +48,7 @@ class GroupsKeepTheirLimits(Invariant):
         del host
         if not first:
             return
-        records, replies = records_of(applied.group), replies_of(applied.replies)
+        records, replies = records_of(applied.entry), replies_of(applied.replies)
         for record, reply in zip(records, replies, strict=True):
             if reply.code == Code.OK and reply.result not in self._group_of:
                 self._let_in(record.frame, reply.result)

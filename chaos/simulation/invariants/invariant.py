@@ -45,7 +45,7 @@ _Check = TypeVar("_Check", bound=Callable[..., None])
 def on_event(*kinds: int) -> Callable[[_Check], _Check]:
     """Call a method for every event of these kinds, in the order of the log, once.
 
-    It is called after `applied`, for the first node that applies the event's group.
+    It is called after `applied`, for the first node that applies the event's entry.
     """
 
     def mark(look: _Check) -> _Check:
@@ -96,10 +96,10 @@ class Invariant:
         """Look at a node whose Raft state has changed."""
 
     def stamped(self, host: "Host", stamp_ns: int) -> None:
-        """Check the timestamp of a leader's new group."""
+        """Check the timestamp of a leader's new entry."""
 
     def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
-        """Look at a node that has just applied a group; `first` when no other has before."""
+        """Look at a node that has just applied an entry; `first` when no other has before."""
 
     # The next five occur only in runs that change members.
 

@@ -37,7 +37,7 @@ class PromisesAreKept(Invariant):
         """Start without promises and positions."""
         super().__init__(cluster)
         self._promised: dict[int, Promise] = {}
-        """What the orders of this group have promised."""
+        """What the orders of this entry have promised."""
         self._spent: dict[int, int] = {}
         self._net_accounts: set[int] = set()
         self._held: dict[tuple[int, int], int] = {}
@@ -46,7 +46,7 @@ class PromisesAreKept(Invariant):
         """The markets of each event."""
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
-        """Follow the group: what its orders promise, then its events."""
+        """Follow the entry: what its orders promise, then its events."""
         del host
         if not first:
             return
@@ -117,9 +117,9 @@ class PromisesAreKept(Invariant):
 
 
 def _promises(applied: Applied) -> dict[int, Promise]:
-    """Return by order id what the orders of a group promise that were let in."""
+    """Return by order id what the orders of an entry promise that were let in."""
     promises = {}
-    for record in records_of(applied.group):
+    for record in records_of(applied.entry):
         frame = record.frame
         if int.from_bytes(frame[4:6], "little") == commands.PLACE_WITH_TERMS and (
             len(frame) == commands.TERMS_SIZE

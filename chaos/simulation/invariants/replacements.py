@@ -11,13 +11,13 @@ _REPLACE = commands.REPLACE.to_bytes(2, "little")
 
 
 def replacements_of(applied: Applied) -> dict[int, int]:
-    """Return by order id the size that was asked for, of all that replaced one in this group.
+    """Return by order id the size that was asked for, of all that replaced one in this entry.
 
     0 asks for that of the old order, which the venue tells of right before it tells of the new one.
     """
     sizes = {
         (record.session, record.sequence): field_i64(record.frame, commands.REPLACE_LOTS)
-        for record in records_of(applied.group)
+        for record in records_of(applied.entry)
         if record.frame[_TYPE] == _REPLACE and len(record.frame) == commands.REPLACE_SIZE
     }
     if not sizes:

@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
+from quorumbook.node.domain.entries import ENTRY_RULES_VERSION
 from quorumbook.node.domain.events import RULES_CHANGED_VERSION
-from quorumbook.node.domain.groups import GROUP_RULES_VERSION
 from quorumbook.node.membership.member_list import MEMBER_RULES
 
 if TYPE_CHECKING:
@@ -54,7 +54,7 @@ class RulesAreSupported(Invariant):
     def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
         """Compare the entry with the state before it, and the state with the node's program."""
         if first:
-            field = applied.group[GROUP_RULES_VERSION : GROUP_RULES_VERSION + 2]
+            field = applied.entry[ENTRY_RULES_VERSION : ENTRY_RULES_VERSION + 2]
             named = int.from_bytes(field, "little")
             self.require(
                 named <= self._current,

@@ -26,13 +26,13 @@ class SignedCommandsWereSent(Invariant):
     name = "signed commands were sent"
 
     def batch_signed(self, batch: SignedBatch) -> None:
-        """Look at every group up to the batch."""
+        """Look at every entry up to the batch."""
         for link in batch.history:
             self.require(not link.forgery, f"{batch}, and at {link.applied.index} {link.forgery}")
 
 
 class SignedTimesAreTrue(Invariant):
-    """Honest nodes have applied each trade before a signed batch near the time in its group.
+    """Honest nodes have applied each trade before a signed batch near the time in its entry.
 
     They are so many that the others cannot confirm another history. Otherwise a thief could wait
     for a market's result, and then choose whether its trade counts. All exceptions together are
@@ -42,7 +42,7 @@ class SignedTimesAreTrue(Invariant):
     name = "signed times are true"
 
     def batch_signed(self, batch: SignedBatch) -> None:
-        """Compare the time of every group with the true times of its executions."""
+        """Compare the time of every entry with the true times of its executions."""
         witnesses, room = _witnesses(self.cluster), self.cluster.setting.late_limit
         for link in batch.history:
             errors = sorted((link.stamp_ns - at_ns) / 1e9 for at_ns in link.honest_ns.values())
@@ -65,7 +65,7 @@ class SignedStatesAreTrue(Invariant):
     name = "signed states are true"
 
     def batch_signed(self, batch: SignedBatch) -> None:
-        """Look at the settler's node, and at who has applied each group."""
+        """Look at the settler's node, and at who has applied each entry."""
         index = batch.false_snapshot
         self.require(not index, f"{batch}, and its node has installed a false snapshot at {index}")
         self.require(bool(batch.history), f"{batch}, which no log has")

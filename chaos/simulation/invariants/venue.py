@@ -8,7 +8,7 @@ from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
-from quorumbook.node.audit.replay import GROUP_KIND, Replay, StateDigests, whole_checkpoint
+from quorumbook.node.audit.replay import COMMANDS_KIND, Replay, StateDigests, whole_snapshot
 from quorumbook.node.consensus.journal.journal import JournalEntry
 from quorumbook.node.domain.events import (
     DELAY_ENDED,
@@ -38,7 +38,7 @@ class MoneyIsConserved(Invariant):
 
     Locks against orders, positions against collateral and the rest of the ledger are audited from
     the canonical pages, by code that knows nothing of the engine, at the end of the run and at some
-    groups on the way. A transfer moves money once, however often it is sent.
+    entries on the way. A transfer moves money once, however often it is sent.
     """
 
     name = "money is conserved"
@@ -97,7 +97,7 @@ class MoneyIsConserved(Invariant):
 
 
 class BooksAreSound(Invariant):
-    """No book is crossed after a group, except in an auction.
+    """No book is crossed after an entry, except in an auction.
 
     The oldest order at a price is first.
     """
@@ -226,15 +226,15 @@ class SnapshotsRestore(Invariant):
         cluster = self.cluster
         wanted = cluster.replay.digests()
         entries = [
-            JournalEntry(one.index, one.term, GROUP_KIND, one.group)
+            JournalEntry(one.index, one.term, COMMANDS_KIND, one.entry)
             for one in cluster.log.in_order()
         ]
         for host in cluster.hosts.values():
-            if host.node is not None and not host.node.checkpointer.busy:
-                checkpoint = whole_checkpoint(host.node.machine.venue)
+            if host.node is not None and not host.node.snapshotter.busy:
+                snapshot = whole_snapshot(host.node.machine.venue)
                 # These pages now count as saved, and the node may run on into a disaster.
-                host.store.defer(checkpoint.changes)
-                self._compare(f"node {host.number}", StateDigests.of(checkpoint), wanted)
+                host.store.defer(snapshot.changes)
+                self._compare(f"node {host.number}", StateDigests.of(snapshot), wanted)
             if host.store.latest() is not None:
                 restored = Replay(cluster.setting.genesis, host.store.pages())
                 self._follow(host, restored, entries)
@@ -244,7 +244,7 @@ class SnapshotsRestore(Invariant):
         """Check a snapshot against the log's checkpoint at its index, and replay what follows."""
         latest, log = host.store.latest(), self.cluster.log.by_index
         assert latest is not None
-        for point in self.cluster.replay.checkpoints:
+        for point in self.cluster.replay.snapshots:
             if point.index == latest.index:
                 self.require(
                     (point.state, point.ledger) == (latest.state_digest, latest.ledger_digest),

@@ -16,7 +16,7 @@ class KeysFollowWallets(Invariant):
         wallet = cluster.wallet
         if wallet is None:
             return
-        log = [JournalEntry(one.index, one.term, 0, one.group) for one in cluster.log.in_order()]
+        log = [JournalEntry(one.index, one.term, 0, one.entry) for one in cluster.log.in_order()]
         self.require(not (found := check_registrations(log)), "; ".join(found[:3]))
         if not wallet.taken or wallet.taken[-1] is not wallet.last:
             return  # Nobody knows what became of the last word.

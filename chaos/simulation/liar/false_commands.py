@@ -1,6 +1,6 @@
-"""Lies about commands. The liar proposes a false group, and then the clients' true one.
+"""Lies about commands. The liar proposes a false entry, and then the clients' true one.
 
-If the engine refuses the false group, nobody notices. If it does not, the true commands count as
+If the engine refuses the false entry, nobody notices. If it does not, the true commands count as
 repetitions.
 """
 
@@ -15,7 +15,7 @@ from quorumbook.chaos.simulation.liar.liar import Liar
 from quorumbook.chaos.simulation.setting import THIEF
 from quorumbook.chaos.simulation.signed.signed_cluster import YEAR_NS
 from quorumbook.chaos.workloads.vaults import CHAIN, VAULT, address_of, wallet_of
-from quorumbook.node.domain import commands, groups, terms
+from quorumbook.node.domain import commands, entries, terms
 from quorumbook.node.domain.identifiers import NONCE_SIZE
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -34,7 +34,7 @@ _LEADER: Final = 0
 
 
 class Write(NamedTuple):
-    """One write of a trader, from a group."""
+    """One write of a trader, from an entry."""
 
     account: int
     header: list[bytes]
@@ -56,12 +56,12 @@ def _record(session: int, frame: bytes) -> bytes:
     return pack("<ii", session, 0) + frame
 
 
-def _first_write(liar: Liar, group: bytes) -> Write | None:
-    """Return the first write of a trader in a group."""
+def _first_write(liar: Liar, entry: bytes) -> Write | None:
+    """Return the first write of a trader in an entry."""
     traders = {one.session.number: one.number for one in liar.cluster.clients if one.opened}
     header: list[bytes] = []
     found: list[LogRecord] = []
-    for record in records_of(group):
+    for record in records_of(entry):
         if found and record.session != found[0].session:
             break
         if 1 <= traders.get(record.session, 0) <= TRADERS:
@@ -74,15 +74,15 @@ def _first_write(liar: Liar, group: bytes) -> Write | None:
 async def _before_a_write(
     liar: Liar, injection: Injection, falsify: Callable[[Write], bytes]
 ) -> None:
-    """Propose the group that `falsify` makes of the next write, before the true one."""
+    """Propose the entry that `falsify` makes of the next write, before the true one."""
 
-    def on_group(group: bytes) -> list[bytes] | None:
-        write = _first_write(liar, group)
-        return write and [liar.false_group(falsify(write), injection.note_effect), group]
+    def on_entry(entry: bytes) -> list[bytes] | None:
+        write = _first_write(liar, entry)
+        return write and [liar.false_entry(falsify(write), injection.note_effect), entry]
 
     await liar.lead()
-    liar.on_group = on_group
-    await liar.until(lambda: liar.on_group is None)
+    liar.on_entry = on_entry
+    await liar.until(lambda: liar.on_entry is None)
 
 
 def _bad_order(account: int, sequence: int) -> bytes:
@@ -106,7 +106,7 @@ async def unsigned_order(liar: Liar, injection: Injection) -> None:
     def falsify(write: Write) -> bytes:
         before = injection.random.choice(([], write.records))
         sequence = write.commands[-1].sequence + 1 if before else write.commands[0].sequence
-        return liar.group_of([*before, _record(write.session, _bad_order(write.account, sequence))])
+        return liar.entry_of([*before, _record(write.session, _bad_order(write.account, sequence))])
 
     await _before_a_write(liar, injection, falsify)
 
@@ -116,7 +116,7 @@ async def forged_order(liar: Liar, injection: Injection) -> None:
 
     def falsify(write: Write) -> bytes:
         order = _bad_order(write.account, write.commands[0].sequence)
-        return liar.group_of(_signed_by_liar(liar, write.session, order))
+        return liar.entry_of(_signed_by_liar(liar, write.session, order))
 
     await _before_a_write(liar, injection, falsify)
 
@@ -126,7 +126,7 @@ async def spliced_order(liar: Liar, injection: Injection) -> None:
 
     def falsify(write: Write) -> bytes:
         order = _bad_order(write.account, write.commands[0].sequence)
-        return liar.group_of([*_signed_by_liar(liar, write.session, order), *write.records])
+        return liar.entry_of([*_signed_by_liar(liar, write.session, order), *write.records])
 
     await _before_a_write(liar, injection, falsify)
 
@@ -141,27 +141,27 @@ async def changed_write(liar: Liar, injection: Injection) -> None:
         first = commands.RECORD_FRAME + commands.COMMAND_BODY
         changed[random.randrange(first, len(changed))] ^= 1 << random.randrange(8)
         records[at] = bytes(changed)
-        return liar.group_of(records)
+        return liar.entry_of(records)
 
     await _before_a_write(liar, injection, falsify)
 
 
 async def wrong_shard(liar: Liar, injection: Injection) -> None:
-    """Put a true write into a group of another shard, to use up its sequence numbers."""
-    await _with_header_field(liar, injection, groups.GROUP_SHARD, 1)
+    """Put a true write into an entry of another shard, to use up its sequence numbers."""
+    await _with_header_field(liar, injection, entries.ENTRY_SHARD, 1)
 
 
 async def wrong_rules(liar: Liar, injection: Injection) -> None:
     """Do the same with a version of the rules that does not exist."""
-    version = injection.random.choice((0, groups.NEWEST_RULES + 1))
-    await _with_header_field(liar, injection, groups.GROUP_RULES_VERSION, version)
+    version = injection.random.choice((0, entries.NEWEST_RULES + 1))
+    await _with_header_field(liar, injection, entries.ENTRY_RULES_VERSION, version)
 
 
 async def _with_header_field(liar: Liar, injection: Injection, offset: int, value: int) -> None:
     def falsify(write: Write) -> bytes:
-        group = bytearray(liar.group_of(write.records))
-        pack_into("<h", group, offset, value)
-        return bytes(group)
+        entry = bytearray(liar.entry_of(write.records))
+        pack_into("<h", entry, offset, value)
+        return bytes(entry)
 
     await _before_a_write(liar, injection, falsify)
 
@@ -170,7 +170,7 @@ async def replayed_write(liar: Liar, injection: Injection) -> None:
     """Repeat a trader's first write, in its own session and in a new one of the same key."""
     await liar.pause()
     log = liar.cluster.log.in_order()
-    writes = [write for one in log if (write := _first_write(liar, one.group))]
+    writes = [write for one in log if (write := _first_write(liar, one.entry))]
     state = liar.node.machine.venue.state
     if not writes or writes[0].session not in state.sessions:
         return
@@ -185,28 +185,28 @@ async def replayed_write(liar: Liar, injection: Injection) -> None:
         *map(bytes, header),
         *(_record(new, one.frame) for one in write.commands),
     ]
-    liar.propose(liar.false_group(liar.group_of(records), injection.note_effect))
+    liar.propose(liar.false_entry(liar.entry_of(records), injection.note_effect))
 
 
 async def held_write(liar: Liar, injection: Injection) -> None:
     """Keep a true write for 40 seconds, and propose it then."""
     held: list[bytes] = []
 
-    def on_group(group: bytes) -> list[bytes] | None:
-        if _first_write(liar, group) is None:
+    def on_entry(entry: bytes) -> list[bytes] | None:
+        if _first_write(liar, entry) is None:
             return None
-        held.extend(_record(one.session, one.frame) for one in records_of(group))
+        held.extend(_record(one.session, one.frame) for one in records_of(entry))
         liar.is_paused = True
         return []
 
     await liar.lead()
-    liar.on_group = on_group
+    liar.on_entry = on_entry
     await liar.until(lambda: held)
     try:
         await liar.until(lambda: liar.cluster.is_quiet)
         liar.cluster.skip_time(_HELD_NS)
     finally:
-        index = liar.propose(liar.group_of(held))  # Its clients wait for the replies.
+        index = liar.propose(liar.entry_of(held))  # Its clients wait for the replies.
     await liar.until(lambda: any(one.replica.applied_index >= index for one in liar.honest_nodes))
     injection.note_effect()
 
@@ -221,7 +221,7 @@ async def forged_vote(liar: Liar, injection: Injection) -> None:
             frames = CommandFrames(session.next_sequence)
             frames.key_grant(terms.OPERATOR, 0, bytes(THIEF.verify_key))
             records += _signed_by_liar(liar, session.number, frames.take())
-    liar.propose(liar.false_group(liar.group_of(records), injection.note_effect))
+    liar.propose(liar.false_entry(liar.entry_of(records), injection.note_effect))
 
 
 async def forged_key(liar: Liar, injection: Injection) -> None:
@@ -235,4 +235,4 @@ async def forged_key(liar: Liar, injection: Injection) -> None:
         registration._replace(owner=address_of(_THIEF_WALLET))
     )
     record = encode_key_register(encode_register(1, registration.said(), signature))
-    liar.propose(liar.false_group(liar.group_of([record]), injection.note_effect))
+    liar.propose(liar.false_entry(liar.entry_of([record]), injection.note_effect))

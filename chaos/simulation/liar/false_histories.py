@@ -14,10 +14,10 @@ from quorumbook.chaos.simulation.liar.false_snapshots import send_own_snapshot
 from quorumbook.chaos.simulation.liar.liar import GaveUpError, Liar, Rewrite
 from quorumbook.chaos.simulation.link import CUT
 from quorumbook.chaos.simulation.scheduler import Action
-from quorumbook.node.consensus.log_group import group_stamp_ns
+from quorumbook.node.consensus.log_entry import entry_stamp_ns
 from quorumbook.node.consensus.peers.peer_messages import Append, KnownMembers, Message, NewerTerm
-from quorumbook.node.consensus.raft.raft_core import GROUP, NO_OP
-from quorumbook.node.domain.groups import GROUP_STAMP
+from quorumbook.node.consensus.raft.raft_core import COMMANDS, NO_OP
+from quorumbook.node.domain.entries import ENTRY_STAMP
 
 _AHEAD_NS: Final = (10_000_000_000, 25_000_000_000, 3_600_000_000_000)
 _LATE_NS: Final = 12_000_000_000
@@ -28,15 +28,15 @@ _LATE_TURNS: Final = 5
 _HEARTBEATS: Final = 15
 
 
-def _with_stamp(group: bytes, stamp_ns: int) -> bytes:
-    changed = bytearray(group)
-    pack_into("<q", changed, GROUP_STAMP, stamp_ns)
+def _with_stamp(entry: bytes, stamp_ns: int) -> bytes:
+    changed = bytearray(entry)
+    pack_into("<q", changed, ENTRY_STAMP, stamp_ns)
     return bytes(changed)
 
 
-def _with_groups(message: Append, change: Callable[[bytes], bytes]) -> Append:
+def _with_entries(message: Append, change: Callable[[bytes], bytes]) -> Append:
     entries = [
-        (GROUP + change(payload[1:]) if payload.startswith(GROUP) else payload, index, term)
+        (COMMANDS + change(payload[1:]) if payload.startswith(COMMANDS) else payload, index, term)
         for payload, index, term in message.entries
     ]
     return message._replace(entries=entries)
@@ -61,8 +61,8 @@ async def time_ahead(liar: Liar, injection: Injection) -> None:
     def rewrite(peer: int, message: Message) -> Message:
         if not (isinstance(message, Append) and message.entries):
             return message
-        changed = _with_groups(
-            message, lambda one: _with_stamp(one, group_stamp_ns(one) + ahead_ns)
+        changed = _with_entries(
+            message, lambda one: _with_stamp(one, entry_stamp_ns(one) + ahead_ns)
         )
         return liar.false_message(peer, changed, injection.note_effect)
 
@@ -93,11 +93,11 @@ async def time_frozen(liar: Liar, injection: Injection) -> None:
     liar.cluster.skip_time(_LATE_NS)
     liar.is_paused = False
 
-    def on_group(group: bytes) -> None:
-        if any(records_of(group)):
-            liar.false_group(group, injection.note_effect)
+    def on_entry(entry: bytes) -> None:
+        if any(records_of(entry)):
+            liar.false_entry(entry, injection.note_effect)
 
-    liar.on_group = on_group
+    liar.on_entry = on_entry
     await asyncio.sleep(2 * _TRADING_SECONDS)
 
 
@@ -190,32 +190,32 @@ async def late_snapshot(liar: Liar, injection: Injection) -> None:
 
 
 async def begin_fork(liar: Liar, side: Collection[int], random: Random, reached: Action) -> None:
-    """Give `side` another version of one of the next groups permanently.
+    """Give `side` another version of one of the next entries permanently.
 
-    It lacks the commands, or it is the group that seals a batch, and a nanosecond later.
+    It lacks the commands, or it is the entry that seals a batch, and a nanosecond later.
     """
     versions: dict[bytes, bytes] = {}
     at_the_seal = random.random() < 0.3
 
-    def on_group(group: bytes) -> list[bytes] | None:
-        stamp_ns = group_stamp_ns(group)
-        if not at_the_seal and any(records_of(group)):
-            other = _with_stamp(liar.group_of([]), stamp_ns)
+    def on_entry(entry: bytes) -> list[bytes] | None:
+        stamp_ns = entry_stamp_ns(entry)
+        if not at_the_seal and any(records_of(entry)):
+            other = _with_stamp(liar.entry_of([]), stamp_ns)
         elif at_the_seal and 0 < liar.node.machine.venue.next_due_ns <= stamp_ns:
-            other = _with_stamp(group, stamp_ns + 1)
+            other = _with_stamp(entry, stamp_ns + 1)
         else:
             return None
-        versions[group] = liar.false_group(other, reached)
-        return [group]
+        versions[entry] = liar.false_entry(other, reached)
+        return [entry]
 
     def rewrite(peer: int, message: Message) -> Message:
         if peer in side and isinstance(message, Append):
-            return _with_groups(message, lambda group: versions.get(group, group))
+            return _with_entries(message, lambda entry: versions.get(entry, entry))
         return message
 
-    liar.on_group = on_group
+    liar.on_entry = on_entry
     liar.rewrites.append(rewrite)
-    await liar.until(lambda: liar.on_group is None, _SIGNATURE_SECONDS)
+    await liar.until(lambda: liar.on_entry is None, _SIGNATURE_SECONDS)
 
 
 def _draw_side(liar: Liar, injection: Injection) -> list[int]:
@@ -260,7 +260,7 @@ async def contradiction(liar: Liar, injection: Injection) -> None:
 
 
 async def false_members(liar: Liar, injection: Injection) -> None:
-    """Tell two groups of nodes that the other one is removed, and give each its own history."""
+    """Tell two sets of nodes that the other one is removed, and give each its own history."""
     await liar.lead()
     side = _draw_side(liar, injection)
     rest = [peer for peer in liar.peers if peer not in side]
@@ -271,10 +271,10 @@ async def false_members(liar: Liar, injection: Injection) -> None:
     for link in links:
         link.add_fault(CUT)
     true = liar.node.replica.membership
-    for group in (side, rest):
-        kept = [one for one in true.members if one.number in {*group, liar.host.number}]
+    for part in (side, rest):
+        kept = [one for one in true.members if one.number in {*part, liar.host.number}]
         message = KnownMembers(replace(true.successor(kept), next_number=true.next_number))
-        for peer in group:
+        for peer in part:
             liar.send(peer, liar.false_message(peer, message, injection.note_effect))
     await asyncio.sleep(_MOMENT_SECONDS)
     for link in links:
@@ -305,8 +305,11 @@ async def _replace_from(liar: Liar, injection: Injection, index: int) -> None:
     if index <= journal.base_index:
         raise GaveUpError
     term, before = journal.term + 1, (index - 1, journal.term_at(index - 1))
-    groups = [_with_stamp(liar.group_of([]), liar.stamp_ns() + late) for late in range(2)]
-    payloads = [NO_OP, *(GROUP + liar.false_group(one, injection.note_effect) for one in groups)]
+    empty = [_with_stamp(liar.entry_of([]), liar.stamp_ns() + late) for late in range(2)]
+    payloads = [
+        NO_OP,
+        *(COMMANDS + liar.false_entry(entry, injection.note_effect) for entry in empty),
+    ]
     entries = [(payload, at, term) for at, payload in enumerate(payloads, index)]
     liar.rewrites.append(lambda _peer, message: None if isinstance(message, Append) else message)
     liar.node.replica.guard._others[NewerTerm] = lambda _peer, _message: None

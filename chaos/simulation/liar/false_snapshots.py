@@ -9,7 +9,7 @@ from quorumbook.chaos.simulation.liar.liar import GaveUpError, Liar
 from quorumbook.chaos.simulation.scheduler import Action
 from quorumbook.chaos.simulation.setting import THIEF
 from quorumbook.chaos.simulation.state_store import encode_copy
-from quorumbook.node.audit.replay import whole_checkpoint
+from quorumbook.node.audit.replay import whole_snapshot
 from quorumbook.node.consensus.peers.peer_messages import SnapshotChunk, SnapshotOffer
 from quorumbook.node.domain import terms
 from quorumbook.node.engine.accounts import keys
@@ -22,22 +22,22 @@ _TRANSFER: Final = 1 << 30
 async def false_snapshot(liar: Liar, injection: Injection) -> None:
     """Send a state in which the thief has a key to a trader's account, under the true digest."""
     await liar.pause()
-    node, group = liar.node, liar.group_of([])
+    node, entry = liar.node, liar.entry_of([])
     replay = liar.cluster.histories.replay_to(node.machine.venue.digest)
     replay.digests()
     venue = replay.venue
     if venue.state.account(1) is None or venue.key_by_public(bytes(THIEF.verify_key)):
         raise GaveUpError
     # No node has applied the next entry, so each wants a snapshot that ends with it.
-    venue.apply(liar.propose(group), group)
+    venue.apply(liar.propose(entry), entry)
     sequence = venue.state.writer.venue_sequence
     keys.grant(venue.state, terms.TRADER, 1, bytes(THIEF.verify_key))
     venue.state.writer.venue_sequence = sequence  # Or later events would change the digest.
-    checkpoint = whole_checkpoint(venue)
-    pages = {key: page for key, page in (replay.pages | dict(checkpoint.changes)).items() if page}
+    snapshot = whole_snapshot(venue)
+    pages = {key: page for key, page in (replay.pages | dict(snapshot.changes)).items() if page}
     victims = injection.random.sample(liar.peers, injection.random.choice((1, 1, 2)))
     for peer in victims:
-        _send(liar, peer, pages, node._describe(checkpoint), injection.note_effect)
+        _send(liar, peer, pages, node._describe(snapshot), injection.note_effect)
     await liar.until(lambda: liar.cluster.is_quiet)
 
 

@@ -12,7 +12,7 @@ from quorumbook.chaos.simulation.liar.false_statements import FalseStatements
 from quorumbook.chaos.simulation.scheduler import Action
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.node.assembly import Assembly
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.peers.peer_messages import (
     Append,
     Gossip,
@@ -22,7 +22,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     encode_message,
 )
 from quorumbook.node.consensus.raft.gossip import NO_DIGEST
-from quorumbook.node.consensus.raft.raft_core import GROUP
+from quorumbook.node.consensus.raft.raft_core import COMMANDS
 
 _LOOK_SECONDS: Final = 0.002
 _PATIENCE_SECONDS: Final = 0.4
@@ -53,11 +53,11 @@ class Liar:
         self.is_paused = False
         """Whether its node proposes nothing by itself."""
         self.frozen_ns = 0
-        """The time in its groups and heartbeats; 0 for the true one."""
-        self.on_group: Callable[[bytes], list[bytes] | None] | None = None
-        """Returns the groups to propose in place of one; None to be asked again for the next."""
-        self._groups: deque[bytes] = deque()
-        self._false_groups: dict[bytes, Action] = {}
+        """The time in its entries and heartbeats; 0 for the true one."""
+        self.on_entry: Callable[[bytes], list[bytes] | None] | None = None
+        """Returns the entries to propose in place of one; None to be asked again for the next."""
+        self._entries: deque[bytes] = deque()
+        self._false_entries: dict[bytes, Action] = {}
         self._false_messages: dict[tuple[int, bytes], Action] = {}
         self._send: Callable[[int, Message], None] = lambda _peer, _message: None
         self._skips_election = False
@@ -88,7 +88,7 @@ class Liar:
 
     def attach(self, node: Assembly) -> None:
         """Take over a new process. It never stops for a digest or a member list of others."""
-        self._groups.clear()
+        self._entries.clear()
         self._take_over_proposals(node)
         self._take_over_replies(node)
         self._confirm_everything(node)
@@ -100,35 +100,35 @@ class Liar:
 
     def _take_over_proposals(self, node: Assembly) -> None:
         proposer = node._proposer
-        take = proposer.take_group
+        take = proposer.take_entry
 
-        def take_group(max_bytes: int) -> bytes | None:
-            if self._groups:
-                return self._groups.popleft()
-            group = None if self.is_paused else take(max_bytes)
-            instead = self.on_group(group) if group and self.on_group else None
+        def take_entry(max_bytes: int) -> bytes | None:
+            if self._entries:
+                return self._entries.popleft()
+            entry = None if self.is_paused else take(max_bytes)
+            instead = self.on_entry(entry) if entry and self.on_entry else None
             if instead is None:
-                return group
-            self.on_group = None
-            self._groups.extend(instead)
-            return self._groups.popleft() if self._groups else None
+                return entry
+            self.on_entry = None
+            self._entries.extend(instead)
+            return self._entries.popleft() if self._entries else None
 
         proposer.stamp = self.stamp_ns
-        proposer.take_group = take_group  # type: ignore[method-assign]
-        node.replica.has_group = lambda: (
-            bool(self._groups) or (not self.is_paused and proposer.has_group())
+        proposer.take_entry = take_entry  # type: ignore[method-assign]
+        node.replica.has_entry = lambda: (
+            bool(self._entries) or (not self.is_paused and proposer.has_entry())
         )
 
     def _take_over_replies(self, node: Assembly) -> None:
-        """Keep the replies to false groups from clients, which would notice them."""
+        """Keep the replies to false entries from clients, which would notice them."""
         machine, apply, publish = node.machine, node.machine.apply, node.machine.publish
 
         def without_replies(_replies: bytes, events: bytes) -> None:
             publish(b"", events)
 
-        def applied(index: int, term: int, group: bytes) -> None:
-            machine.publish = without_replies if group in self._false_groups else publish
-            apply(index, term, group)
+        def applied(index: int, term: int, entry: bytes) -> None:
+            machine.publish = without_replies if entry in self._false_entries else publish
+            apply(index, term, entry)
 
         machine.apply = applied  # type: ignore[method-assign]
 
@@ -155,19 +155,19 @@ class Liar:
 
     # Counting what has reached an honest node.
 
-    def false_group(self, group: bytes, reached: Action) -> bytes:
-        """Return `group`; call `reached` when an honest node applies it."""
-        self._false_groups[group] = reached
-        return group
+    def false_entry(self, entry: bytes, reached: Action) -> bytes:
+        """Return `entry`; call `reached` when an honest node applies it."""
+        self._false_entries[entry] = reached
+        return entry
 
     def false_message(self, peer: int, message: Message, reached: Action) -> Message:
         """Return `message`; call `reached` when the node `peer` receives it."""
         self._false_messages[peer, b"".join(encode_message(message))] = reached
         return message
 
-    def group_applied(self, group: bytes) -> None:
-        """Note that an honest node has applied a group."""
-        if reached := self._false_groups.get(group):
+    def entry_applied(self, entry: bytes) -> None:
+        """Note that an honest node has applied an entry."""
+        if reached := self._false_entries.get(entry):
             reached()
 
     def message_arrived(self, peer: int, message: Message) -> None:
@@ -183,18 +183,18 @@ class Liar:
         """Send a message that its node knows nothing about."""
         self.host.loop.run_inside(lambda: self._send(peer, message))
 
-    def group_of(self, records: list[bytes]) -> bytes:
-        """Return a group with a correct header."""
+    def entry_of(self, records: list[bytes]) -> bytes:
+        """Return an entry with a correct header."""
         rules = self.cluster.setting.genesis.rules_version
-        return build_group(records, len(records), self.stamp_ns(), rules_version=rules)
+        return build_entry(records, len(records), self.stamp_ns(), rules_version=rules)
 
-    def propose(self, group: bytes) -> int:
-        """Append a group to its log at once, and return the index. Raises GaveUpError."""
+    def propose(self, entry: bytes) -> int:
+        """Append an entry to its log at once, and return the index. Raises GaveUpError."""
         replica = self.node.replica
         if not replica.is_leader:
             raise GaveUpError
         replica.schedule_pass()
-        return replica._core.propose(GROUP + group)
+        return replica._core.propose(COMMANDS + entry)
 
     async def until(self, holds: Callable[[], object], seconds: float = _PATIENCE_SECONDS) -> None:
         """Return once `holds()`. Raises GaveUpError after `seconds`."""
@@ -247,12 +247,12 @@ class Liar:
         """Lead, propose no more, and wait until all have applied its log. Raises GaveUpError."""
         await self.lead()
         self.is_paused = True
-        await self.until(lambda: self.cluster.is_quiet and not self._groups)
+        await self.until(lambda: self.cluster.is_quiet and not self._entries)
         if not self.node.replica.is_leader:
             raise GaveUpError
 
     def resume(self) -> None:
         """Propose the clients' commands again, at the true time."""
-        self.is_paused, self.frozen_ns, self.on_group = False, 0, None
+        self.is_paused, self.frozen_ns, self.on_entry = False, 0, None
         if self.host.node is not None:
             self.host.node.replica.schedule_pass()

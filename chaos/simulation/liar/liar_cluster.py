@@ -119,14 +119,14 @@ class LiarCluster(SignedCluster):
         guard.receive = received  # type: ignore[method-assign]
 
     def applied(self, host: Host, applied: Applied) -> None:
-        """Process a group. Once the liar has begun, there is no common log to compare it with."""
+        """Process an entry. Once the liar has begun, there is no common log to compare it with."""
         if not self.liar.has_begun:
             super().applied(host, applied)
             return
         self.log.add(applied)
         self.trace(6, host.number, applied.index, int.from_bytes(applied.digest[:7], "little"))
         if host is not self.liar.host:
-            self.liar.group_applied(applied.group)
+            self.liar.entry_applied(applied.entry)
 
     def stopped_itself(self, host: Host, event: str, error: BaseException | None) -> None:
         """Start a node again that has ended its process, unless it believes that it is removed.

@@ -9,7 +9,7 @@ Write = Callable[[CommandFrames], None]
 
 
 class OperatorScript(Script):
-    """Node 1 leads a venue with accounts, money and markets. Commands sent together are one group.
+    """Node 1 leads a venue with accounts, money and markets. Commands sent together are one entry.
 
     In every second seed, the money is in a vault and arrives late or not at all: there the commands
     are rejected, and the invariants must hold too.

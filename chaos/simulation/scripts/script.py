@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
 from quorumbook.chaos.simulation.link import CUT, Link
-from quorumbook.node.consensus.log_group import build_group
-from quorumbook.node.consensus.raft.raft_core import GROUP
+from quorumbook.node.consensus.log_entry import build_entry
+from quorumbook.node.consensus.raft.raft_core import COMMANDS
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.consensus.replica import Replica
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -25,21 +25,21 @@ PATIENT: Final = Timing(
     frame_bytes=600,
     window_bytes=4_000,
     margin_bytes=400,
-    group_bytes=4_096,
+    entry_bytes=4_096,
 )
-"""A timing in which no node starts an election itself, and a large group fills a message."""
+"""A timing in which no node starts an election itself, and a large entry fills a message."""
 _STRANGER: Final = 999
 """A session that does not exist: its commands are refused, and that is a result like any other."""
 
 
-def _large_group(stamp_ns: int, commands: int) -> bytes:
-    """Return a group of commands that change nothing."""
+def _large_entry(stamp_ns: int, commands: int) -> bytes:
+    """Return an entry with commands that change nothing."""
     frames = CommandFrames(1)
     records = []
     for _ in range(commands):
         frames.checkpoint()
         records.append(pack("<ii", _STRANGER, 0) + frames.take())
-    return build_group(records, len(records), stamp_ns, shard=0)
+    return build_entry(records, len(records), stamp_ns, shard=0)
 
 
 class Script:
@@ -155,6 +155,6 @@ class Script:
     def propose(self, leader: int, commands: int = 30) -> None:
         """Let a leader append an entry that fills a message, and let a little time pass."""
         replica = self.replica(leader)
-        replica._core.propose(GROUP + _large_group(replica.clock.next_stamp_ns(), commands))
+        replica._core.propose(COMMANDS + _large_entry(replica.clock.next_stamp_ns(), commands))
         replica.schedule_pass()
         self.wait()

@@ -9,10 +9,10 @@ _MARKET = 2
 
 
 class StoppedMaker(OperatorScript):
-    """A taker meets pending cancels before the background job at the group's end closes them."""
+    """A taker meets pending cancels before the background job at the entry's end closes them."""
 
     def play(self) -> None:
-        """Put the kill switch and the taker into one group."""
+        """Put the kill switch and the taker into one entry."""
         self.open_venue()
         buy = (_MARKET, 1, 5_000, terms.BUY_YES, terms.GTC, 3)
         sell = (_MARKET, 1, 5_000, terms.BUY_NO, terms.GTC, 3)

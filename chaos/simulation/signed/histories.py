@@ -8,7 +8,7 @@ from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.setting import replica_key
 from quorumbook.chaos.simulation.signed.sent_commands import SentCommands
 from quorumbook.cluster.runtime.chain.vault_chain import Header
-from quorumbook.node.audit.replay import GROUP_KIND, Replay
+from quorumbook.node.audit.replay import COMMANDS_KIND, Replay
 from quorumbook.node.confirmation.statement import read_statement
 from quorumbook.node.consensus.journal.journal import JournalEntry
 from quorumbook.node.consensus.peers.peer_messages import Message, Stated
@@ -39,22 +39,22 @@ _CANCELS: Final = frozenset(
 
 @dataclass(slots=True, eq=False)
 class Link:
-    """One group, as the end of a history."""
+    """One entry, as the end of a history."""
 
     before: "Link | None"
     applied: Applied
     stamp_ns: int
-    """The exchange's time, which is never below that of an earlier group."""
+    """The exchange's time, which is never below that of an earlier entry."""
     forgery: str
     """Which of its commands was executed other than it was sent; "" if none."""
     stake: int
     """The micro-USDC that a leader could gain by choosing later whether it counts."""
     depth: int
-    """How many groups come before it."""
+    """How many entries come before it."""
     honest_ns: dict[int, int] = field(default_factory=dict)
     """The true time at which each honest node first applied it."""
     is_accepted: bool = False
-    """Whether an administrator has accepted it, or a later group of its history."""
+    """Whether an administrator has accepted it, or a later entry of its history."""
 
     def agrees_with(self, other: "Link") -> bool:
         """Return whether the history of one of the two includes the other."""
@@ -64,7 +64,7 @@ class Link:
         return late is early
 
     def history(self) -> list["Link"]:
-        """Return all groups up to this one, the oldest first."""
+        """Return all entries up to this one, the oldest first."""
         links: list[Link] = []
         link: Link | None = self
         while link is not None:
@@ -79,7 +79,7 @@ class SignedBatch(NamedTuple):
     node: int
     sequence: int
     history: list[Link]
-    """Up to the group that has sealed it; empty if no node has applied one."""
+    """Up to the entry that has sealed it; empty if no node has applied one."""
     false_snapshot: int
     """The index of a false snapshot from which the node's state comes; 0 for none."""
     rivals: list[int]
@@ -91,7 +91,7 @@ class SignedBatch(NamedTuple):
 
 
 def _stake(applied: Applied) -> int:
-    """Return what hindsight on a group's fills, new orders and cancels can be worth."""
+    """Return what hindsight on an entry's fills, new orders and cancels can be worth."""
     stake = 0
     for event in events_of(applied.events):
         if event.kind == events.FILL:
@@ -103,15 +103,15 @@ def _stake(applied: Applied) -> int:
 
 
 class Histories:
-    """The groups by the chain digest after them, and the nodes whose state no history gives."""
+    """The entries by the chain digest after them, and the nodes whose state no history gives."""
 
     def __init__(self, world: "World", sent: SentCommands) -> None:
-        """Start before the first group."""
+        """Start before the first entry."""
         self._world = world
         self._sent = sent
         self._by_digest: dict[bytes, Link] = {}
         self._by_start: dict[tuple[int, bytes], list[Link]] = {}
-        """By the index and the digest before it, as a batch names the group that seals it."""
+        """By the index and the digest before it, as a batch names the entry that seals it."""
         self._false_states: dict[int, int] = {}
         """For each node that has installed a false snapshot, its index."""
         self._stated: dict[int, list[Link]] = {}
@@ -135,16 +135,16 @@ class Histories:
         """Record what a new process applies."""
         machine, apply, world = node.machine, node.machine.apply, self._world
 
-        def applied(index: int, term: int, group: bytes) -> None:
+        def applied(index: int, term: int, entry: bytes) -> None:
             venue = machine.venue
             start = venue.digest
             keys = {number: one.key.public_key for number, one in venue.state.sessions.items()}
-            apply(index, term, group)
+            apply(index, term, entry)
             link = self._by_digest.get(venue.digest)
             if link is None:
                 keys |= {number: one.key.public_key for number, one in venue.state.sessions.items()}
                 came_to = (venue.digest, venue.replies, venue.events)
-                done = Applied(index, term, group, *came_to, host.number, world.scheduler.now_ns)
+                done = Applied(index, term, entry, *came_to, host.number, world.scheduler.now_ns)
                 forgery = self._sent.find_forgery(done, keys, venue.stamp_ns)
                 before = self._by_digest.get(start)
                 depth = before.depth + 1 if before is not None else 0
@@ -192,7 +192,7 @@ class Histories:
         return SignedBatch(node, header.sequence, history, self._false_states.get(node, 0), rivals)
 
     def _sealing(self, header: Header, node: int) -> Link | None:
-        """Return the group that has sealed a batch: the one that `node` applied, if it did."""
+        """Return the entry that has sealed a batch: the one that `node` applied, if it did."""
         links = self._by_start.get((header.log_index, header.state_digest), [])
         return max(links, key=lambda one: one.honest_ns.get(node, len(one.honest_ns)), default=None)
 
@@ -200,6 +200,6 @@ class Histories:
         """Return a new exchange after the history with this digest; an empty one for no history."""
         replay = Replay(self._world.setting.genesis)
         link = self._by_digest.get(digest)
-        groups = [one.applied for one in link.history()] if link is not None else []
-        replay.feed(JournalEntry(one.index, one.term, GROUP_KIND, one.group) for one in groups)
+        entries = [one.applied for one in link.history()] if link is not None else []
+        replay.feed(JournalEntry(one.index, one.term, COMMANDS_KIND, one.entry) for one in entries)
         return replay

@@ -51,12 +51,12 @@ class SentCommands:
                 self._sent_ns[address, session, frame] = self._wall_ns()
 
     def find_forgery(self, applied: Applied, keys: dict[int, bytes], stamp_ns: int) -> str:
-        """Describe the first command that a group executed other than it was sent; "" for none.
+        """Describe the first command that an entry executed other than it was sent; "" for none.
 
         `keys` has the public key of each session.
         """
         executed: set[tuple[int, int]] = set()
-        pairs = zip(records_of(applied.group), replies_of(applied.replies), strict=True)
+        pairs = zip(records_of(applied.entry), replies_of(applied.replies), strict=True)
         for record, reply in pairs:
             place = (record.session, record.sequence)
             if record.session == 0:

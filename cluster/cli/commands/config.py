@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.venue.newer_commands import require_command
 from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
 from quorumbook.config import load_node, load_profile, profile_names
 from quorumbook.node.domain.commands import LATE_LIMIT_SET
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 
 

@@ -45,7 +45,7 @@ from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.config import profile_names
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 _LOOK_EVERY_SECONDS = 0.25
 

@@ -34,7 +34,7 @@ from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
 from quorumbook.cluster.services.markets.accepted import keep_first_copy
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 _WAIT_SECONDS = 600
 _OPERATOR_KEY = "operator.key"

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMiss
 from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.cluster.runtime.venue.roles import agree
 from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 PATIENCE_SECONDS: Final = 90.0
 """A launched server reports its programs once a minute."""

@@ -38,7 +38,7 @@ from quorumbook.cluster.runtime.venue.votes import (
     waiting_commands,
 )
 from quorumbook.node.domain import commands
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 
 @click.group("votes", short_help="show and join the votes of operators")

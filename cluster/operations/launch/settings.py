@@ -36,8 +36,8 @@ from quorumbook.cluster.services.backups.backup_key import BackupKey, parse_key
 from quorumbook.cluster.services.backups.files import is_address
 from quorumbook.cluster.services.backups.s3_settings import S3Settings
 from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.membership.member_list import Address, ListedMember, Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text

@@ -39,8 +39,8 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config import ConfigError, Member, NodeConfig, key_files, load_node, load_profile
 from quorumbook.config.locked_files import lock_key, locked_public_key
 from quorumbook.config.text_files import read_text
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.members_file import read_members

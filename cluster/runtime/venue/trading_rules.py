@@ -7,7 +7,7 @@ from typing import Final
 
 from quorumbook.client import Client, CommandRefusedError
 from quorumbook.cluster.runtime.local.status import NodeStatus
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.protocol.refusals import Refusal
 
 _CONNECT_SECONDS: Final = 10.0

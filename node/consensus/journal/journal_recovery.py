@@ -30,7 +30,7 @@ Entry = tuple[bytes, int, int]
 
 
 class JournalEntry(NamedTuple):
-    """One entry for audits; `kind` is the first byte that Raft stored (0 group, 1 no-op)."""
+    """One entry for audits; `kind` is the first byte that Raft stored (0 commands, 1 no-op)."""
 
     index: int  # type: ignore[assignment]  # a field here, not tuple's method
     term: int

@@ -23,7 +23,7 @@ from quorumbook.node.consensus.peers.peer_handshake import SessionKeys
 from quorumbook.node.consensus.peers.peer_messages import Message, decode_message, encode_message
 
 MAX_BODY: Final = (8 << 20) + (64 << 10)
-"""A group of 8 MiB, the largest there is, with its headers."""
+"""An entry of 8 MiB, the largest there is, with its headers."""
 MAC_SIZE: Final = 16
 _LENGTH = struct.Struct("<I")
 HEADER_SIZE: Final = 2 * _LENGTH.size

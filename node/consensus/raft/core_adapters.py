@@ -14,7 +14,7 @@ class CoreListener(NamedTuple):
     """Who is told what the core does."""
 
     apply: Callable[[int, int, bytes], None]
-    """Gets the index, the term and the group of each committed entry."""
+    """Gets the index, the term and the bytes of each committed entry."""
     on_members_applied: Callable[[int], None]
     """Gets the index of each committed entry that has a member list."""
     on_member_list: Callable[[int, bytes], None]

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from quorumbook.node.consensus.journal.journal_recovery import Entry
 from quorumbook.node.consensus.raft.member_history import MemberHistory
-from quorumbook.node.consensus.raft.raft_core import GROUP, MEMBERS, NO_OP
+from quorumbook.node.consensus.raft.raft_core import COMMANDS, MEMBERS, NO_OP
 from quorumbook.node.membership.member_list import Membership, decode_list_entry
 
 
@@ -23,7 +23,7 @@ class EntryCheck:
         before = None
         for count, (payload, index, term) in enumerate(entries):
             kind = payload[:1]
-            if not previous_term <= term <= leader_term or kind not in {GROUP, NO_OP, MEMBERS}:
+            if not previous_term <= term <= leader_term or kind not in {COMMANDS, NO_OP, MEMBERS}:
                 return count
             previous_term = term
             if kind == MEMBERS:

@@ -1,4 +1,4 @@
-"""The time that a leader stamps on groups: log time, which follows the clocks of a majority."""
+"""The time that a leader stamps on entries: log time, which follows the clocks of a majority."""
 
 from collections.abc import Callable, Collection
 from typing import Final
@@ -73,11 +73,11 @@ class LeaderClock:
         self._anchored = True
 
     def not_before(self, stamp_ns: int) -> None:
-        """Never issue a timestamp below `stamp_ns`, which a group in the log has."""
+        """Never issue a timestamp below `stamp_ns`, which an entry in the log has."""
         self._floor = max(self._floor, stamp_ns)
 
     def next_stamp_ns(self) -> int:
-        """Return the timestamp for a group created now, in ns since 1970.
+        """Return the timestamp for an entry created now, in ns since 1970.
 
         It is never below an earlier one.
         """

@@ -69,9 +69,9 @@ class Timing:
     """
     hold_seconds: float = 600.0
     """Time for such a peer to return while it loads a snapshot."""
-    group_bytes: int = 256 << 10
-    """Largest group to propose."""
-    groups_in_flight: int = 4
-    """Groups proposed and not applied."""
+    entry_bytes: int = 256 << 10
+    """Largest entry to propose."""
+    entries_in_flight: int = 4
+    """Entries proposed and not applied."""
     spare_delay: float = 0.0
     """How long short entries may wait for followers that a majority does not need."""

@@ -10,7 +10,7 @@ from librt.strings import BytesWriter, read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import groups, signing
+from quorumbook.node.domain import entries, signing
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.records.session import Session
 from quorumbook.node.engine.state.state import State
@@ -22,28 +22,28 @@ from quorumbook.node.wallet.signed_frames import is_authorised, is_well_formed
 class Write:
     """A SIGNED record and the records of its commands, which are from `start` up to `end`."""
 
-    def __init__(self, group: bytes, frame: i64, end: i64, write_hash: bytes) -> None:
+    def __init__(self, entry: bytes, frame: i64, end: i64, write_hash: bytes) -> None:
         """Describe the write whose SIGNED frame is at `frame`."""
-        self.session: i64 = read_i64_le(group, frame + layout.SIGNED_SESSION) & 0xFFFFFFFF
-        self.time_ns: i64 = read_i64_le(group, frame + layout.SIGNED_TIME)
+        self.session: i64 = read_i64_le(entry, frame + layout.SIGNED_SESSION) & 0xFFFFFFFF
+        self.time_ns: i64 = read_i64_le(entry, frame + layout.SIGNED_TIME)
         self.start: i64 = frame + layout.SIGNED_SIZE
         self.end: i64 = end
         self.hash: bytes = write_hash
-        self.signature: bytes = group[frame + layout.SIGNED_SIGNATURE : self.start]
+        self.signature: bytes = entry[frame + layout.SIGNED_SIGNATURE : self.start]
 
 
-def read_run(group: bytes, offset: i64, end: i64) -> list[Write]:
+def read_run(entry: bytes, offset: i64, end: i64) -> list[Write]:
     """Return the writes from the record at `offset` on that the last one's signature covers.
 
     They are of one session, and each has the hash of the one before. The list is empty if no whole
     write begins at `offset`.
     """
     run: list[Write] = []
-    while is_header(group, offset, end):
+    while is_header(entry, offset, end):
         frame = offset + layout.RECORD_FRAME
-        if len(run) > 0 and not continues(run[-1], group, frame):
+        if len(run) > 0 and not continues(run[-1], entry, frame):
             break
-        write = read_write(group, frame, end)
+        write = read_write(entry, frame, end)
         if write is None:
             break
         run.append(write)
@@ -51,43 +51,43 @@ def read_run(group: bytes, offset: i64, end: i64) -> list[Write]:
     return run
 
 
-def is_header(group: bytes, offset: i64, end: i64) -> bool:
+def is_header(entry: bytes, offset: i64, end: i64) -> bool:
     """Return whether the record at `offset` is a SIGNED."""
     frame = offset + layout.RECORD_FRAME
-    if frame + layout.SIGNED_SIZE > end or read_i64_le(group, offset) & 0xFFFFFFFF != 0:
+    if frame + layout.SIGNED_SIZE > end or read_i64_le(entry, offset) & 0xFFFFFFFF != 0:
         return False
-    return read_i64_le(group, frame) == layout.SIGNED_SIZE | (layout.SIGNED << 32)
+    return read_i64_le(entry, frame) == layout.SIGNED_SIZE | (layout.SIGNED << 32)
 
 
-def continues(write: Write, group: bytes, frame: i64) -> bool:
+def continues(write: Write, entry: bytes, frame: i64) -> bool:
     """Return whether the SIGNED at `frame` names `write` as the previous one of its session."""
-    session = read_i64_le(group, frame + layout.SIGNED_SESSION) & 0xFFFFFFFF
-    previous = group[frame + layout.SIGNED_PREVIOUS : frame + layout.SIGNED_SIGNATURE]
+    session = read_i64_le(entry, frame + layout.SIGNED_SESSION) & 0xFFFFFFFF
+    previous = entry[frame + layout.SIGNED_PREVIOUS : frame + layout.SIGNED_SIGNATURE]
     return session == write.session and previous == write.hash
 
 
-def read_write(group: bytes, frame: i64, end: i64) -> Write | None:
+def read_write(entry: bytes, frame: i64, end: i64) -> Write | None:
     """Return the write of the SIGNED at `frame`; None unless all its commands follow it."""
-    word = read_i64_le(group, frame + layout.SIGNED_SESSION)
+    word = read_i64_le(entry, frame + layout.SIGNED_SESSION)
     session = word & 0xFFFFFFFF
     missing = word >> 32
     if session == 0 or missing <= 0 or missing > signing.MAX_WRITE_BYTES:
         return None
     signed = BytesWriter()
-    signed.write(group[frame + layout.SIGNED_SESSION : frame + layout.SIGNED_SIGNATURE])
+    signed.write(entry[frame + layout.SIGNED_SESSION : frame + layout.SIGNED_SIGNATURE])
     offset = frame + layout.SIGNED_SIZE
     while missing > 0:
         command = offset + layout.RECORD_FRAME
         if command + layout.COMMAND_BODY > end:
             return None
-        length = read_i64_le(group, command) & 0xFFFFFFFF
+        length = read_i64_le(entry, command) & 0xFFFFFFFF
         is_whole = layout.COMMAND_BODY <= length <= missing and command + length <= end
-        if not is_whole or read_i64_le(group, offset) & 0xFFFFFFFF != session:
+        if not is_whole or read_i64_le(entry, offset) & 0xFFFFFFFF != session:
             return None
         offset = command + length
-        signed.write(group[command:offset])
+        signed.write(entry[command:offset])
         missing -= length
-    return Write(group, frame, offset, blake3(signed.getvalue()).digest())
+    return Write(entry, frame, offset, blake3(signed.getvalue()).digest())
 
 
 class Verifier:
@@ -100,20 +100,20 @@ class Verifier:
         # What `is_signed_by` has returned for these arguments, if the node has asked it already.
         self.verdicts: dict[tuple[bytes, bytes, bytes], bool] = {}
 
-    def signatures_in(self, group: bytes) -> list[tuple[bytes, bytes, bytes]]:
+    def signatures_in(self, entry: bytes) -> list[tuple[bytes, bytes, bytes]]:
         """Return the arguments of `is_signed_by` for the writes of an entry, before it is applied.
 
         A node can verify them on other threads, and put the results into `verdicts`. That changes
         no outcome: what is missing there is verified when the entry is applied.
         """
         found: list[tuple[bytes, bytes, bytes]] = []
-        end: i64 = len(group)
-        offset: i64 = groups.GROUP_HEADER_SIZE
+        end: i64 = len(entry)
+        offset: i64 = entries.ENTRY_HEADER_SIZE
         least: i64 = layout.RECORD_FRAME + layout.COMMAND_BODY
         while offset + least <= end and len(found) < signing.VERIFICATIONS_PER_ENTRY:
-            run = read_run(group, offset, end)
+            run = read_run(entry, offset, end)
             if len(run) == 0:
-                length = read_i64_le(group, offset + layout.RECORD_FRAME) & 0xFFFFFFFF
+                length = read_i64_le(entry, offset + layout.RECORD_FRAME) & 0xFFFFFFFF
                 offset += max(least, layout.RECORD_FRAME + length)
                 continue
             offset = run[-1].end

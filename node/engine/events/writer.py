@@ -533,7 +533,7 @@ class EventWriter:
         write_i64_le(out, session)
 
     def checkpoint_taken(self) -> None:
-        """Announce that the state at this index is a checkpoint."""
+        """Announce that every node takes a snapshot at this index."""
         self._venue(layout.CHECKPOINT_TAKEN_SIZE, layout.CHECKPOINT_TAKEN)
 
     # Inbox entries, batches, and the shares of exiting owners.

@@ -236,7 +236,7 @@ def may_close(state: State, job: BackgroundJob, market: Market) -> bool:
 
 
 def is_anything_due(state: State) -> bool:
-    """Return whether more timers were due in this group than it could run."""
+    """Return whether more timers were due in this log entry than it could run."""
     timer = state.timers.first()
     return timer is not None and timer.due_ns <= state.stamp_ns
 

@@ -123,7 +123,7 @@ def cancel_in_event(
     if event is None or count_on(account, side) == 0:
         return Code.OK
     if has_used_work_quota(state, account):
-        result.value = 1  # It may succeed in the next group.
+        result.value = 1  # It may succeed in the next log entry.
         return Code.RATE_EXCEEDED
     state.work_done += len(event.markets) // PASSED_PER_ORDER
     for market in event.markets:
@@ -192,8 +192,8 @@ def queue_cancel_job(state: State, account: Account) -> None:
 def cancel_side(state: State, position: Position, side: i64, result: CommandResult) -> None:
     """Close the position's orders on one side, oldest first, within the command's limit.
 
-    If the owner has used its work quota in this group, no order is closed at once: the job closes
-    them. Orders in an auction that is trading are not closed either.
+    If the owner has used its work quota in this log entry, no order is closed at once: the job
+    closes them. Orders in an auction that is trading are not closed either.
     """
     if is_uncrossing(state, position.market):
         return
@@ -282,7 +282,7 @@ def cancel_own_orders(
     """
     if has_used_work_quota(state, account):
         if market != 0 or event != 0 or side != 0:
-            result.value = 1  # It may succeed in the next group.
+            result.value = 1  # It may succeed in the next log entry.
             return Code.RATE_EXCEEDED
         cancel_later(state, key)
         return Code.OK

@@ -94,7 +94,7 @@ class Batch(Record):
 class PiecePage(Page):
     """One piece of a batch: its size, its payload, and zeros up to a multiple of 1 KiB.
 
-    It keeps its encoding, so that deleting thousands of pieces during a checkpoint copies nothing.
+    It keeps its encoding, so that deleting thousands of pieces during a snapshot copies nothing.
     """
 
     def __init__(self, sequence: i64, index: i64, content: bytes) -> None:

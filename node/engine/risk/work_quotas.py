@@ -58,19 +58,19 @@ def charge_key_replacement(state: State, number: i64) -> i64:
     return charge_owner_quota(state, number, MOST_AT_ONCE)
 
 
-MAX_WORK_PER_GROUP: Final = 5_000
-"""Orders that an owner's commands may look at or close in a group, and positions they change."""
+MAX_WORK_PER_ENTRY: Final = 5_000
+"""Orders that an owner's commands may look at or close in an entry, and positions they change."""
 WORTH_NOTING: Final = 4
 """Work below this is not counted.
 
-Nearly every command has less, and a group full of them takes little time.
+Nearly every command has less, and an entry full of them takes little time.
 """
 
 
 def is_over_work_quota(state: State, number: i64, kind: i64) -> bool:
-    """Return whether the owner of an account has used its work quota in this group."""
+    """Return whether the owner of an account has used its work quota in this entry."""
     if (
-        state.work_done <= MAX_WORK_PER_GROUP
+        state.work_done <= MAX_WORK_PER_ENTRY
         or is_rate_limit_exempt(kind)
         or is_emergency_command(kind)
     ):
@@ -80,12 +80,12 @@ def is_over_work_quota(state: State, number: i64, kind: i64) -> bool:
 
 
 def has_used_work_quota(state: State, account: Account) -> bool:
-    """Return whether an account's owner has caused as much in this group as it may."""
-    if state.work_done <= MAX_WORK_PER_GROUP:  # All together: mostly so.
+    """Return whether an account's owner has caused as much in this entry as it may."""
+    if state.work_done <= MAX_WORK_PER_ENTRY:  # All together: mostly so.
         return False
     owner = state.owner(account.number)
     assert owner is not None
-    return owner.work_log_index == state.log_index and owner.work_done > MAX_WORK_PER_GROUP
+    return owner.work_log_index == state.log_index and owner.work_done > MAX_WORK_PER_ENTRY
 
 
 def add_work(state: State, number: i64, effort: i64) -> None:

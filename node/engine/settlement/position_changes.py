@@ -399,7 +399,7 @@ def is_backlog_over(state: State, vault: Vault, times: i64) -> bool:
 def is_far_behind(state: State) -> bool:
     """Return whether twice as many batches wait: then nothing changes hands at all.
 
-    Orders run first in each group, and this limit leaves room for background jobs. Otherwise,
+    Orders run first in each log entry, and this limit leaves room for background jobs. Otherwise,
     somebody who trades with itself could block payouts, and after them the exits of owners.
     """
     vault = state.vault

@@ -53,7 +53,7 @@ class HashNode:
 
 
 class StateTree:
-    """The hashes of all pages that are not empty, at the last completed checkpoint."""
+    """The hashes of all pages that are not empty, at the last completed snapshot."""
 
     def __init__(self) -> None:
         """Create the tree of an empty state."""
@@ -61,7 +61,7 @@ class StateTree:
         # The keys of the nodes, ascending. Sorting them all at once would take too long.
         self.keys: list[bytes] = []
         self.page_count: i64 = 0
-        # Whether a checkpoint is still at work: until it is complete, another would mix two
+        # Whether a snapshot is still at work: until it is complete, another would mix two
         # indexes.
         self.busy: bool = False
 
@@ -138,7 +138,7 @@ class Root:
         return True
 
 
-class Checkpoint:
+class Snapshot:
     """The state at one index.
 
     Call `step` until it returns True; then `changes` and the digests are complete.
@@ -149,7 +149,7 @@ class Checkpoint:
 
         The cost does not depend on how many there are.
         """
-        require(not tree.busy, "a checkpoint began before the last one was complete")
+        require(not tree.busy, "a snapshot began before the last one was complete")
         tree.busy = True
         self.tree: StateTree = tree
         self.log_index: i64 = state.log_index
@@ -188,7 +188,7 @@ class Checkpoint:
         return root.step(left * SHELVES_PER_PAGE) and self.finish(root)
 
     def finish(self, root: Root) -> bool:
-        """Store the digests and allow the next checkpoint; return True."""
+        """Store the digests and allow the next snapshot; return True."""
         self.frozen = []
         self.shelves = []
         self.encoded = 0

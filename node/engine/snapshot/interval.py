@@ -11,7 +11,7 @@ GROWING_RULES: Final = since.GROWING_SNAPSHOT_INTERVAL
 """The first rules under which the interval grows with the state."""
 
 
-def checkpoint_interval(state: State) -> i64:
+def snapshot_interval(state: State) -> i64:
     """Return the limit `checkpoint_bytes`, or the size of a large state if that is more.
 
     Under load nearly every page changes between two snapshots, so a snapshot costs time in

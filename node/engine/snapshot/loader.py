@@ -9,7 +9,7 @@ from librt.vecs import append, vec
 from mypy_extensions import i32, i64
 
 from quorumbook.node.domain import identifiers, limits, records, terms, vault_records
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.domain.units import MAX_PRICE, MIN_PRICE
 from quorumbook.node.engine.accounts.sessions import add_session, reply_page
@@ -193,7 +193,7 @@ class Loader:
         if i32_at(value, records.VENUE_SHARD) != state.shard:
             raise SnapshotError("the snapshot is of another shard than the genesis")
         state.writer.venue_sequence = read_i64_le(value, records.VENUE_STREAM_SEQUENCE)
-        state.checkpoint_bytes = read_i64_le(value, records.VENUE_CHECKPOINT_BYTES)
+        state.bytes_since_snapshot = read_i64_le(value, records.VENUE_CHECKPOINT_BYTES)
         state.commands = read_i64_le(value, records.VENUE_COMMANDS)
         state.jobs.head = read_i64_le(value, records.VENUE_SWEEP_HEAD)
         state.jobs.tail = read_i64_le(value, records.VENUE_SWEEP_TAIL)

@@ -69,7 +69,7 @@ class Feeds:
         self._of: dict[ClientConnection, dict[int, Replay | InitialBook | None]] = {}
 
     def publish(self, events: bytes) -> list[bytes]:
-        """Send the events of one group to their subscribers: private ones first.
+        """Send the events of one entry to their subscribers: private ones first.
 
         Return those about sessions and keys.
         """
@@ -77,7 +77,7 @@ class Feeds:
         control, changed = self._router.control, self._router.changed
         for is_public in (False, True):
             for part in routed:
-                # None if the last subscriber was disconnected for reading too slowly in this group.
+                # None if the last subscriber was disconnected for reading too slowly in this entry.
                 stream = self._live.get(part.key)
                 if stream is not None and stream.is_public == is_public:
                     self._counters.event_bytes += len(part.frames) * stream.publish(part.frames)
@@ -166,7 +166,7 @@ class Feeds:
         newest = self._view.stream_sequence(wanted.feed, wanted.stream)
         if newest is None:
             return refusals.STREAM_UNKNOWN, wanted.stream
-        # Entry 1 of a log never contains a group, so the position after it is the beginning.
+        # Entry 1 of a log never contains commands, so the position after it is the beginning.
         newest_index = max(self._view.log_index, 1)
         if wanted.from_sequence > newest + 1 or wanted.from_log_index > newest_index:
             return refusals.NOT_YET_APPLIED, self._view.log_index
@@ -302,7 +302,7 @@ class Feeds:
     def go_live(
         self, connection: ClientConnection, key: int, skip: Callable[[], None] | None = None
     ) -> None:
-        """Send the stream's events to `connection` from the next group on.
+        """Send the stream's events to `connection` from the next entry on.
 
         `skip` is as in `PublicStream.follow`. Private events are never skipped.
         """

@@ -60,7 +60,7 @@ class FeedHost(Protocol):
     def go_live(
         self, connection: ClientConnection, key: int, skip: Callable[[], None] | None = None
     ) -> None:
-        """Send the stream's events to `connection` from the next group on."""
+        """Send the stream's events to `connection` from the next entry on."""
 
     def give_up(
         self,
@@ -120,7 +120,7 @@ class InitialBook(ABC):
         yield 1 + size // _BYTES_WORTH_A_WRITE
 
     def go_live(self) -> None:
-        """Send the book's changes from the next group on."""
+        """Send the book's changes from the next entry on."""
         self._feeds.go_live(self._connection, self._key)
 
     @abstractmethod
@@ -135,7 +135,7 @@ class InitialDepth(InitialBook):
     """
 
     def go_live(self) -> None:
-        """Send the book's changes from the next group on, as long as the client keeps up."""
+        """Send the book's changes from the next entry on, as long as the client keeps up."""
         self._feeds.go_live(self._connection, self._key, self._skip)
 
     def _skip(self) -> None:

@@ -1,4 +1,4 @@
-"""One stream that is not public: its followers get each group's events at once."""
+"""One stream that is not public: its followers get each entry's events at once."""
 
 from __future__ import annotations
 

@@ -32,7 +32,7 @@ class PublicWrites:
     """Lets each task write to one socket at a time, at a steady total rate.
 
     If there is little to write, the next step of the loop writes it. Nothing is written within a
-    call from outside, because such a call sees the venue between two groups.
+    call from outside, because such a call sees the venue between two entries.
     """
 
     def __init__(self, loop: AbstractEventLoop, limits: GatewayLimits) -> None:

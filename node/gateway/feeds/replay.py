@@ -36,8 +36,8 @@ class Replay:
         self._cancelled = False
         self._announced = False
         self._is_single = wanted.stream != 0 or wanted.feed == messages.VENUE
-        # A single stream may begin within a group, at a sequence. All streams together begin after
-        # a group.
+        # A single stream may begin within an entry, at a sequence. All streams together begin after
+        # an entry.
         from_index = wanted.from_log_index
         self._after = max(from_index - 1, 0) if self._is_single else from_index
         is_public = wanted.feed == messages.MARKET_DATA
@@ -146,7 +146,7 @@ class Replay:
             await room.wait()
 
     def _slice(self) -> tuple[bytes, bool]:
-        """Return the stream's events in the next groups, and whether these were the last ones."""
+        """Return the stream's events in the next entries, and whether these were the last ones."""
         parts: list[bytes] = []
         size = 0
         for index, events in self._feeds.history.since(self._after):

@@ -104,7 +104,7 @@ class Tickers:
         self._has_all = False
 
     def add_changes(self, changed: list[int]) -> None:
-        """Record which markets had events in the group that was just applied."""
+        """Record which markets had events in the entry that was just applied."""
         for market in changed:
             if market >= FIRST_PARLAY and market not in self._parlays:
                 continue

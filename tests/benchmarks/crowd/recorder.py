@@ -14,7 +14,7 @@ import click
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.services.history.expiry import set_expiry
 from quorumbook.cluster.services.history.writer import HistoryWriter
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import terms
 from tests.benchmarks.crowd.databases import (
     KINDS,
@@ -74,7 +74,7 @@ class Flow(Stage):
             if number % 250 == 0:
                 records = records_of(SESSION, self.frames.take())
                 stamp_ns = self.venue.stamp_ns + DAY_NS * 250 // requotes
-                self.apply(build_group(records, len(records), stamp_ns))
+                self.apply(build_entry(records, len(records), stamp_ns))
 
     def fill(self, fills: int) -> None:
         """Have any user take a new order of a maker in any market."""

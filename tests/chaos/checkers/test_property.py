@@ -12,7 +12,7 @@ from quorumbook.chaos.checkers.log_record import records_of
 from quorumbook.chaos.checkers.log_replay import LogReplay
 from quorumbook.chaos.checkers.sequence_order import check_sequence_order
 from quorumbook.chaos.history import Operation, Outcome
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from tests.support.chaos.checked_history import GAP_NS, History, Log, busy_run, history_of, judged
 from tests.support.node.data_directories import GENESIS
 
@@ -128,7 +128,7 @@ def test_command_dropped_from_the_log_is_always_detected(
     del records[rng.randrange(len(records))]
     left = [record.session.to_bytes(8, "little") + record.frame for record in records]
     damaged = [*log]
-    damaged[place] = (index, build_group(left, len(left), index * 1_000_000))
+    damaged[place] = (index, build_entry(left, len(left), index * 1_000_000))
 
     assert LOST in judged(history, damaged).found
 
@@ -139,7 +139,7 @@ def test_command_executed_twice_is_always_detected(run: tuple[History, Log], see
     rng = random.Random(seed)
     _, group = rng.choice([entry for entry in log if any(records_of(entry[1]))][1:])
     twice = rng.choice(list(records_of(group)))
-    retry = build_group(
+    retry = build_entry(
         [twice.session.to_bytes(8, "little") + twice.frame], 1, (log[-1][0] + 1) * 1_000_000
     )
     retried = [*log, (log[-1][0] + 1, retry)]

@@ -14,9 +14,9 @@ from quorumbook.chaos.simulation.members.member_operator import request_at
 from quorumbook.chaos.simulation.seed_run import _bury
 from quorumbook.chaos.simulation.setting import CLIENT_PORT, HTTP_PORT, PEER_PORT
 from quorumbook.node.consensus.errors import RemovedError
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.peers.peer_messages import Append, KnownMembers, NewerTerm
-from quorumbook.node.consensus.raft.raft_core import GROUP, MEMBERS, NO_OP
+from quorumbook.node.consensus.raft.raft_core import COMMANDS, MEMBERS, NO_OP
 from quorumbook.node.members_view import MembersView
 from quorumbook.node.membership.member_list import Address, Membership, Wanted
 from quorumbook.node.membership.requests import Change, MemberRequest, requested_list
@@ -99,7 +99,7 @@ def test_nodes_start_again_after_false_messages_and_malformed_entries(cluster: L
     assert not is_stored(cluster, NO_OP, terms_ahead=1)
     assert not is_stored(cluster, NO_OP, terms_ahead=-1)
     for group in (b"", b"\xff" * 15, b"\xff" * 200):  # The engine takes any bytes.
-        assert is_stored(cluster, GROUP + group)
+        assert is_stored(cluster, COMMANDS + group)
 
     assert [one.replica.membership.version for one in liar.honest_nodes] == [0, 0]
     assert_honest_nodes_start_and_lead(cluster)
@@ -172,8 +172,8 @@ def test_leader_checks_a_request_against_its_whole_log(cluster: LiarCluster) -> 
     tasks: list[asyncio.Task[None]] = []
 
     def ask_after_a_later_stamp(lasts_ns: int) -> None:
-        group = build_group([], 0, liar.stamp_ns(), rules_version=node.machine.venue.rules_version)
-        node.replica.guard.core.propose(GROUP + group)
+        group = build_entry([], 0, liar.stamp_ns(), rules_version=node.machine.venue.rules_version)
+        node.replica.guard.core.propose(COMMANDS + group)
         tasks.append(liar.host.loop.create_task(view.change(signed(cluster, ADD, lasts_ns))))
 
     liar.host.loop.run_inside(lambda: ask_after_a_later_stamp(0))

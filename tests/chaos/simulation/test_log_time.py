@@ -8,7 +8,7 @@ import pytest
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.invariants.consensus import MOST_SKEW_NS, LogTimeAdvances
 from quorumbook.chaos.simulation.world import ViolationError
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 
 SECOND = 1_000_000_000
 HOUR = 3_600 * SECOND
@@ -48,7 +48,7 @@ class Watched:
     def apply(self, stamp_ns: int) -> None:
         """Have a group with this stamp applied now."""
         self._applied += 1
-        group = build_group([], 0, stamp_ns)
+        group = build_entry([], 0, stamp_ns)
         applied = Applied(self._applied, 1, group, b"", b"", b"", 1, self.scheduler.now_ns)
         host: Any = None
         self.invariant.applied(host, applied, first=True)

@@ -13,7 +13,7 @@ from quorumbook.chaos.simulation.invariants.parlays import ParlaysFollowTheirLeg
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 from quorumbook.chaos.simulation.setting import Versions
 from quorumbook.node.domain import events
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import ParlayState
 from tests.chaos.simulation.test_simulation import silent
 

@@ -7,7 +7,7 @@ from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.invariants.rules import RulesAreSupported
 from quorumbook.chaos.simulation.seed_run import Case, run_case
-from quorumbook.node.domain.groups import GROUP_RULES_VERSION, NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.entries import ENTRY_RULES_VERSION, NEWEST_RULES, RULES_VERSION
 
 pytestmark = pytest.mark.integration
 
@@ -20,7 +20,7 @@ def test_rolling_upgrade_switches_rules_once_all_nodes_support_them() -> None:
     seen: list[Cluster] = []
     result = run_case(Case(UPGRADED), record=True, on_cluster=seen.append)
     structlog.reset_defaults()
-    named = [applied.group[GROUP_RULES_VERSION] for applied in seen[0].log.in_order()]
+    named = [applied.entry[ENTRY_RULES_VERSION] for applied in seen[0].log.in_order()]
     *refused, switched = [one.text for one in result.timeline if one.lane == "operator"]
 
     assert result.held, result.what

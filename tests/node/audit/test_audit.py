@@ -50,7 +50,7 @@ def test_replay_gives_the_same_digests_in_one_pass_or_entry_by_entry(log: Log) -
         second.feed([entry])
 
     assert first.chain == second.chain
-    assert first.checkpoints == second.checkpoints != []
+    assert first.snapshots == second.snapshots != []
     assert first.digests() == second.digests()
 
 

@@ -18,7 +18,7 @@ from quorumbook.node.confirmation.common_snapshot import NOTICE_NS, CommonSnapsh
 from quorumbook.node.confirmation.snapshot_check import CheckedSnapshots
 from quorumbook.node.confirmation.statement import NOWHERE, Point, Statement, snapshot_hash
 from quorumbook.node.consensus.peers.peer_messages import Stated
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 
 META = SnapshotMeta(9, 1, 1, b"c" * 32, *digests([]), 0, 5, b"g" * 32)

@@ -1,14 +1,14 @@
 """The leader proposes no faster than a majority applies."""
 
-from quorumbook.node.consensus.backpressure import SLOW_GROUP_BYTES, Backpressure
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.backpressure import SLOW_ENTRY_BYTES, Backpressure
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.peers.peer_messages import Gossip
-from quorumbook.node.consensus.raft.raft_core import GROUP
+from quorumbook.node.consensus.raft.raft_core import COMMANDS
 from quorumbook.node.consensus.raft.raft_guard import NO_DIGEST
 from quorumbook.node.consensus.raft.timing import Timing
 from tests.support.consensus.guard_harness import GuardHarness, accepted
 
-FULL_SPEED = Timing().group_bytes
+FULL_SPEED = Timing().entry_bytes
 
 
 class Leader(GuardHarness):
@@ -23,7 +23,7 @@ class Leader(GuardHarness):
 
     def commit(self, work: float = 0.001) -> int:
         """Commit an entry that takes `work` seconds to apply, and return its index."""
-        index = self.core.propose(GROUP + build_group([], 0, int(self.now * 1e9)))
+        index = self.core.propose(COMMANDS + build_entry([], 0, int(self.now * 1e9)))
         self.sync()
         self.wait(work)
         self.backpressure.add_work(work)
@@ -44,7 +44,7 @@ class Leader(GuardHarness):
     def limit(self) -> int:
         """Return the size of the group that may be proposed after a heartbeat."""
         self.backpressure.update(self.now, int(self.now * 1e9), must_be_in_time=self.is_signed)
-        return self.backpressure.group_bytes(self.now)
+        return self.backpressure.entry_bytes(self.now)
 
 
 def test_one_follower_of_two_that_keeps_up_allows_full_speed() -> None:
@@ -59,11 +59,11 @@ def test_one_follower_of_two_that_keeps_up_allows_full_speed() -> None:
 def test_leader_slows_down_until_a_majority_has_applied_its_work() -> None:
     leader = Leader(nodes=5)
     indexes = [leader.commit(work=0.15) for _ in range(4)]
-    assert leader.limit() == SLOW_GROUP_BYTES
+    assert leader.limit() == SLOW_ENTRY_BYTES
 
     leader.hear(2, indexes[-1])
     leader.hear(3, indexes[0])
-    assert leader.limit() == SLOW_GROUP_BYTES
+    assert leader.limit() == SLOW_ENTRY_BYTES
     leader.hear(3, indexes[1])
     assert leader.limit() == FULL_SPEED
     assert leader.backpressure.limited_seconds > 0
@@ -76,7 +76,7 @@ def test_slow_leader_proposes_one_small_group_for_each_heartbeat() -> None:
     leader.backpressure.note_proposal(leader.now)
     assert leader.limit() == 0
     leader.wait(Timing().heartbeat * 1.01)
-    assert leader.limit() == SLOW_GROUP_BYTES
+    assert leader.limit() == SLOW_ENTRY_BYTES
 
 
 def test_signed_exchange_pauses_instead_of_slowing_down() -> None:

@@ -21,7 +21,7 @@ assert use_compiled_consensus()
 for name in COMPILED:
     assert import_module(name).__name__ == name
 print(type(import_module("quorumbook.node.consensus.replica").Replica.schedule_pass).__name__)
-print(type(import_module("quorumbook.node.proposer").Proposer.has_group).__name__)
+print(type(import_module("quorumbook.node.proposer").Proposer.has_entry).__name__)
 print(import_module("quorumbook.node.telemetry.histogram").cumulative([0] * 48, 0, 1)[0][1][0])
 """
 

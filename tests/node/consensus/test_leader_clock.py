@@ -4,7 +4,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from quorumbook.node.consensus.clock_watch import ClockWatch
-from quorumbook.node.consensus.log_group import build_group, group_stamp_ns
+from quorumbook.node.consensus.log_entry import build_entry, entry_stamp_ns
 from quorumbook.node.consensus.raft.leader_clock import LeaderClock
 
 SECOND = 1_000_000_000
@@ -241,9 +241,9 @@ def test_follower_measures_the_offset_of_log_time_from_its_own_clock() -> None:
 
 
 def test_entry_header_holds_the_timestamp_and_the_length_without_trailer() -> None:
-    group = build_group([b"r" * 40, b"s" * 8], 2, NOON, shard=3, trailer=b"trace")
+    group = build_entry([b"r" * 40, b"s" * 8], 2, NOON, shard=3, trailer=b"trace")
     assert len(group) == 24 + 48 + 5
     assert int.from_bytes(group[:4], "little") == 72
-    assert group_stamp_ns(group) == NOON
+    assert entry_stamp_ns(group) == NOON
     with pytest.raises(ValueError, match="at most"):
-        build_group([bytes(8 << 20)], 1, NOON)
+        build_entry([bytes(8 << 20)], 1, NOON)

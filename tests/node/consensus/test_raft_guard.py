@@ -6,7 +6,7 @@ import pytest
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
 from quorumbook.node.consensus.errors import LogContradictionError
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.peers.peer_messages import (
     Append,
     Appended,
@@ -362,7 +362,7 @@ def test_append_with_a_time_too_far_ahead_is_ignored(
     harness = GuardHarness()
     harness.guard.ahead_limit_ns = limit_s * 10**9
     stamp_ns = int((harness.now + ahead_s) * 10**9)
-    group = b"\x00" + build_group([], 0, stamp_ns if where == "entry" else 0)
+    group = b"\x00" + build_entry([], 0, stamp_ns if where == "entry" else 0)
     last = harness.journal.last_index
     message = append(1, last, harness.journal.last_term, [(group, last + 1, 1)])
 

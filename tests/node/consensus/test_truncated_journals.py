@@ -16,8 +16,7 @@ from quorumbook.node.consensus.peers.peer_messages import (
     VoteRequest,
 )
 from quorumbook.node.consensus.raft.raft_guard import NO_DIGEST
-from quorumbook.node.consensus.replica import Replica
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.consensus.guard_harness import GuardHarness, append, entries
 from tests.support.consensus.three_replicas import ThreeReplicas, run
 from tests.support.waiting import eventually
@@ -93,13 +92,6 @@ def test_truncated_node_has_caught_up_once_it_stores_an_entry_of_a_later_term() 
     assert not any(answer.recovering for _peer, answer in harness.take_sent(Appended))
 
 
-async def start(cluster: ThreeReplicas, node: int) -> Replica:
-    """Start a node that tells its peers that it knows doubtful votes."""
-    replica = await cluster.start(node)
-    replica.guard.rules.own = RULES
-    return replica
-
-
 def truncate(cluster: ThreeReplicas, node: int, before: bytes) -> None:
     """Cut a stopped node's journal in the record that has the text `before`."""
     segment = max((cluster.root / str(node) / "journal").glob("segment-*"))
@@ -121,13 +113,13 @@ def test_entries_of_two_nodes_survive_the_truncation_of_one(tmp_path: Path) -> N
             await cluster.stop(node)
         truncate(cluster, damaged, b"acknowledged")
 
-        pair = [await start(cluster, damaged), await start(cluster, lagging)]
+        pair = [await cluster.start(damaged), await cluster.start(lagging)]
         assert pair[0].journal_loss is not None
         await eventually(lambda: bool(pair[0].connected_peers))
         await asyncio.sleep(1.0)  # Several election timeouts.
         assert [one.stats.campaigns for one in pair] == [0, 0]
 
-        await start(cluster, complete)
+        await cluster.start(complete)
         await eventually(lambda: {one.digest() for one in cluster.machines.values()} == {digest})
         await eventually(lambda: not pair[0].recovering)
 
@@ -147,7 +139,7 @@ def test_all_nodes_elect_the_most_complete_log_when_all_are_in_doubt(tmp_path: P
         for node, before in ((1, b"on one disk"), (2, b"on no disk"), (3, b"on one disk")):
             truncate(cluster, node, before)
 
-        replicas = [await start(cluster, node) for node in (1, 2, 3)]
+        replicas = [await cluster.start(node) for node in (1, 2, 3)]
 
         assert all(one.recovering for one in replicas)
         await eventually(lambda: not any(one.recovering for one in replicas))

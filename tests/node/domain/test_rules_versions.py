@@ -2,11 +2,11 @@
 
 import pytest
 
-from quorumbook.node.audit.replay import GROUP_KIND, Replay
+from quorumbook.node.audit.replay import COMMANDS_KIND, Replay
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.genesis import MARK, Genesis
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.engine.snapshot.format import NewerRulesError
 from quorumbook.node.protocol.framing import FrameScanner
 from quorumbook.node.storage.data_directory import decode_genesis
@@ -65,7 +65,7 @@ def test_offline_replay_raises_at_a_switch_to_unknown_rules() -> None:
     driver = VenueDriver()
     group = c.group([driver.record(RulesSet(NEWEST_RULES + 1))], driver.venue.stamp_ns + 1)
     entries = [
-        JournalEntry(index, 1, GROUP_KIND, payload)
+        JournalEntry(index, 1, COMMANDS_KIND, payload)
         for index, payload in [*driver.log, (driver.venue.log_index + 1, group)]
     ]
     with pytest.raises(NewerRulesError):

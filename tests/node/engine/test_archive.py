@@ -6,10 +6,10 @@ import pytest
 
 from quorumbook.client.record_types.records import parse_events, parse_markets
 from quorumbook.node.domain import records
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import EventKind, Intent, OrderFlag, PauseLevel, PauseScope
 from quorumbook.node.engine.queries import record_bytes
-from quorumbook.node.engine.snapshot.checkpoint import page_key
+from quorumbook.node.engine.snapshot.encoder import page_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.number_index import BUCKETS, NumberIndex
 from quorumbook.node.engine.venue import restore

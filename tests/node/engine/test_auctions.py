@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.entries import RULES_VERSION
 from quorumbook.node.domain.events import EventType
-from quorumbook.node.domain.groups import RULES_VERSION
 from quorumbook.node.domain.terms import (
     BUY_NO,
     BUY_YES,

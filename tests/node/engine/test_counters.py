@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.identifiers import MAX_NUMBER
 from quorumbook.node.engine.risk.work_quotas import LAST_REPLACED_KEY, MANY_KEY_NUMBERS
 from quorumbook.node.engine.risk.work_quotas import charge_key_replacement as charge

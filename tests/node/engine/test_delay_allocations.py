@@ -9,11 +9,11 @@ import pytest
 from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES, ONLY_DELAYS
+from quorumbook.node.domain.entries import NEWEST_RULES, ONLY_DELAYS
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, Intent, OrderFlag, TimeInForce
 from quorumbook.node.engine.orders.delay_allocation import OFFERS_PER_OWNER, OWNERS_PER_ORDER
-from quorumbook.node.engine.snapshot.checkpoint import split_key
+from quorumbook.node.engine.snapshot.encoder import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
 from quorumbook.node.gateway.gateway import Gateway

@@ -5,7 +5,7 @@ import pytest
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.terms import AccountMode, CloseReason, Intent
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.engine.state.invariants import InvariantError
 from tests.node.engine.test_vault import bound, kinds, wait
 from tests.support.commands import basic as c

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import MAY_WAIT
 from tests.node.engine.test_vault import VAULTS, bound, wait
 from tests.support.commands import basic as c

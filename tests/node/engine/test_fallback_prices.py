@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorumbook.node.domain import vault_records
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import AUGMENTED, EXCLUSIVE, INDEPENDENT, Intent, SelfTrade
 from quorumbook.node.engine.records.fallback import MOST_LOTS, NO_FALLBACK, Fallback
 from quorumbook.node.engine.settlement.fallback_prices import PERIOD_NS, STEP, divide

@@ -10,7 +10,7 @@ import pytest
 from quorumbook.node.confirmation.late_effects import assess
 from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import (
     Intent,
     MarketState,
@@ -18,7 +18,7 @@ from quorumbook.node.domain.terms import (
     Scope,
     TimeInForce,
 )
-from quorumbook.node.engine.snapshot.checkpoint import split_key
+from quorumbook.node.engine.snapshot.encoder import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
 from tests.support.commands import accounts as a

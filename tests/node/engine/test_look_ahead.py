@@ -5,10 +5,10 @@ from random import Random
 import pytest
 
 from quorumbook.node._pure import build_form
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import RECENT_IDS_PER_ACCOUNT
 from quorumbook.node.engine.records import pages
 from quorumbook.node.engine.snapshot import load_ahead
@@ -37,7 +37,7 @@ def opened(recent_ids: int) -> Venue:
         out.account_open(terms.NET, bytes([number]) * 20, bytes([number]) * 32)
         out.deposit(number, 10**12, number)
     records = [encode_session_open(KEY, 100, bytes(32), bytes(64)), *records_of(1, out.take())]
-    venue.apply(1, build_group(records, len(records), 1))
+    venue.apply(1, build_entry(records, len(records), 1))
     assert not any(venue.rejections)
     return venue
 
@@ -59,7 +59,7 @@ def random_group(random: Random, sequence: int) -> bytes:
     fields = [(random.choice(records), random.randrange(24, 48, 4)) for _ in range(20)]
     for record, at in (*fields, (records[-1], random.choice((8, 12)))):
         record[at : at + 4] = random.choice(EXTREMES).to_bytes(4, "little", signed=True)
-    return build_group([*map(bytes, records), random.randbytes(random.randrange(80))], 60, 2)
+    return build_entry([*map(bytes, records), random.randbytes(random.randrange(80))], 60, 2)
 
 
 @pytest.mark.parametrize("recent_ids", [0, 1, 8])

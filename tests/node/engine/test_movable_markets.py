@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, MarketState, Role
 from quorumbook.node.engine.authority.limited_commands import JOBS_FOR_A_START_MAX
 from quorumbook.node.engine.records.background_job import CANCEL_AT_GAME_START

@@ -9,7 +9,7 @@ import pytest
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, Scope, SelfTrade, Side, TimeInForce
-from quorumbook.node.engine.risk.work_quotas import MAX_WORK_PER_GROUP
+from quorumbook.node.engine.risk.work_quotas import MAX_WORK_PER_ENTRY
 from tests.node.engine.test_approvals import BROKER, THIEF, USDC, VICTIM, Approving
 from tests.support.commands import accounts as a
 from tests.support.commands import approvals as p
@@ -175,7 +175,7 @@ def test_agent_over_its_work_quota_can_still_cancel_everything() -> None:
     venue = Shared(fills_per_order=3_000)  # That allows 300 tiny orders.
     owners = venue.execute(bid(1), venue.victim).result
     venue.apply_commands([bid(name) for name in range(2, 202)], venue.bot)
-    searches = [c.CancelAll(VICTIM, side=Side.ASK)] * (MAX_WORK_PER_GROUP // 50 + 2)
+    searches = [c.CancelAll(VICTIM, side=Side.ASK)] * (MAX_WORK_PER_ENTRY // 50 + 2)
     replies = venue.apply_commands([*searches, *[c.CancelAll(VICTIM)] * 2], venue.bot).replies
     assert [one.code for one in replies[-3:]] == [Code.RATE_EXCEEDED, Code.OK, Code.OK]
     assert venue.queue(1) == [(owners, 1)]

@@ -25,7 +25,7 @@ from quorumbook.node.domain.terms import (
     Scope,
 )
 from quorumbook.node.engine.parlays.offers import MANY_PARLAYS, MOST_PARLAYS
-from quorumbook.node.engine.snapshot.checkpoint import split_key
+from quorumbook.node.engine.snapshot.encoder import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
 from tests.support.commands import accounts as a

@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import FeeShape, MarketState, Role
 from tests.support.commands import basic as c
 from tests.support.commands import rules as r

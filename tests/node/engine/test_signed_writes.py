@@ -11,7 +11,7 @@ from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.client.record_types.life_records import parse_terms
 from quorumbook.client.record_types.records import parse_events, parse_markets
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.engine.markets.market_terms import terms_in_force
 from quorumbook.node.engine.queries import record_bytes

@@ -10,9 +10,9 @@ from quorumbook.node.domain import records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, Role
 from quorumbook.node.engine.queries import record_bytes
-from quorumbook.node.engine.snapshot.checkpoint import Root, StateTree, digests
+from quorumbook.node.engine.snapshot.encoder import Root, StateTree, digests
 from quorumbook.node.engine.snapshot.format import NewerRulesError, SnapshotError
-from quorumbook.node.engine.snapshot.interval import checkpoint_interval
+from quorumbook.node.engine.snapshot.interval import snapshot_interval
 from quorumbook.node.engine.venue import Venue, restore
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
@@ -316,33 +316,33 @@ def test_queried_record_has_the_same_bytes_as_in_the_snapshot() -> None:
 
 def test_checkpoint_is_due_after_the_configured_number_of_log_bytes() -> None:
     driver = VenueDriver(genesis(checkpoint_bytes=65_536))
-    begun = driver.venue.state.checkpoint_bytes
+    begun = driver.venue.state.bytes_since_snapshot
     groups = 0
-    while not driver.venue.checkpoint_due:
+    while not driver.venue.snapshot_due:
         driver.apply_records([driver.record(c.EventCreate()) for _ in range(64)])
         groups += 1
     record_bytes_ = 8 + 88
     assert groups == -((begun - 65_536) // (24 + 64 * record_bytes_))  # Rounds up.
-    assert driver.venue.state.checkpoint_bytes == 0
+    assert driver.venue.state.bytes_since_snapshot == 0
 
 
 @pytest.mark.parametrize("rules", [5, 6])
 def test_interval_between_checkpoints_grows_with_the_state_since_rules_6(rules: int) -> None:
     driver = VenueDriver(genesis(rules_version=rules, checkpoint_bytes=65_536))
     state = driver.venue.state
-    assert checkpoint_interval(state) == 65_536
+    assert snapshot_interval(state) == 65_536
     for first in range(1, 1_001, 100):
         numbers = range(first, first + 100)
         driver.apply_commands([c.AccountOpen(address_of(one), key_of(one)) for one in numbers])
     interval = 1_000 * records.ACCOUNT_SIZE if rules == 6 else 65_536
     before = interval
 
-    while not driver.venue.checkpoint_due:
-        before = state.checkpoint_bytes
+    while not driver.venue.snapshot_due:
+        before = state.bytes_since_snapshot
         driver.apply_commands([c.EventCreate()])
 
     assert before < interval <= before + len(driver.log[-1][1])
-    assert checkpoint_interval(driver.restored().venue.state) == interval
+    assert snapshot_interval(driver.restored().venue.state) == interval
 
 
 def test_session_open_with_another_rules_version_is_rejected() -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.node.domain import records
-from quorumbook.node.engine.snapshot.checkpoint import split_key
+from quorumbook.node.engine.snapshot.encoder import split_key
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.venue import restore
 from tests.support.scenarios.transcript import Transcript

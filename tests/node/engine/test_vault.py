@@ -6,14 +6,14 @@ import pytest
 
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.events import EventType
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import EntryKind, MarketState, Role, Scope
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY, PRICE_SCALE
 from quorumbook.node.engine.settlement.gas_budget import LANE_GAS, LEAST_GAS_A_BYTE, MOST_BYTES
 from quorumbook.node.engine.settlement.position_changes import MOST_VALUE
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.engine.snapshot.format import NewerRulesError, SnapshotError
 from quorumbook.node.engine.venue import restore
 from tests.node.engine.test_snapshots import altered

@@ -8,7 +8,7 @@ import pytest
 from quorumbook.client.record_types.vault_records import parse_vault
 from quorumbook.node.domain import vault_records
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.queries import record_bytes

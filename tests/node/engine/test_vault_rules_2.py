@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.events import EventType
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import AccountMode
 from quorumbook.node.engine.settlement.gas_budget import (

@@ -7,7 +7,7 @@ from eth_account import Account
 from nacl.signing import SigningKey
 
 from quorumbook.node.audit.registrations import check_registrations
-from quorumbook.node.audit.replay import GROUP_KIND
+from quorumbook.node.audit.replay import COMMANDS_KIND
 from quorumbook.node.consensus.journal.journal_recovery import JournalEntry
 from quorumbook.node.domain import commands, rights
 from quorumbook.node.domain.codes import Code
@@ -58,7 +58,7 @@ def test_audit_finds_an_approval_that_the_wallet_has_not_signed() -> None:
     raised = bytearray(signed)
     struct.pack_into("<q", raised, commands.APPROVE_SPEND, 10**12)
     entries = [
-        JournalEntry(index=index, term=1, kind=GROUP_KIND, payload=c.group([record], 1))
+        JournalEntry(index=index, term=1, kind=COMMANDS_KIND, payload=c.group([record], 1))
         for index, record in enumerate(map(encode_key_register, (signed, bytes(raised))), 1)
     ]
     (finding,) = check_registrations(entries)

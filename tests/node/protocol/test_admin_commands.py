@@ -4,7 +4,7 @@ import struct
 
 import pytest
 
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, RULES_VERSION
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, RULES_VERSION
 from quorumbook.node.protocol.admin_commands import ActFinder
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
@@ -21,7 +21,7 @@ RECORDS = [c.record(1, command.frame(place + 1)) for place, command in enumerate
 
 def group(body: bytes, length: int | None = None) -> bytes:
     """Return a log entry with these records. Its header has `length`, by default the true one."""
-    size = GROUP_HEADER_SIZE + len(body) if length is None else length
+    size = ENTRY_HEADER_SIZE + len(body) if length is None else length
     return struct.pack("<ihhqii", size, RULES_VERSION, 0, 1, 5, 0) + body
 
 
@@ -39,7 +39,7 @@ def test_finder_returns_admin_commands_and_skips_trading_commands() -> None:
         (b"", []),
         (group(b"")[:-1], []),
         (group(b"".join(RECORDS))[:-1], [0, 2]),
-        (group(b"".join(RECORDS), GROUP_HEADER_SIZE + len(RECORDS[0])), [0]),
+        (group(b"".join(RECORDS), ENTRY_HEADER_SIZE + len(RECORDS[0])), [0]),
         (group(RECORDS[0] + RECORDS[2][:8] + bytes(40)), [0]),
         (group(RECORDS[0][:14] + b"\x01" + RECORDS[0][15:] + RECORDS[4]), [0, 1]),
     ],

@@ -15,7 +15,7 @@ from quorumbook.node.consensus.errors import NewerVersionError as NewerJournalEr
 from quorumbook.node.consensus.journal.file_system import FileSystem
 from quorumbook.node.consensus.journal.journal_recovery import recover
 from quorumbook.node.consensus.journal.journal_segment import SEGMENT_HEADER_SIZE, segment_name
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.records import VENUE, VENUE_RULES_VERSION
 from quorumbook.node.storage import snapshot_meta
 from quorumbook.node.storage.backup import MANIFEST_NAME, create_backup

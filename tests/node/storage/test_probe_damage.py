@@ -27,7 +27,7 @@ ROOTS = [
 _WORKER = """
 import sys
 from pathlib import Path
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.storage.probe import inspect
 path = Path(sys.argv[1])
 sound = path.read_bytes()

@@ -22,11 +22,11 @@ from quorumbook.node.telemetry.logs import LOG_FILE, LogFile, configure_logs
 from quorumbook.node.telemetry.metrics import NodeCollector, metric_names
 from quorumbook.node.telemetry.readings import (
     Build,
-    CheckpointReading,
     ConsensusReading,
     GatewayReading,
     RaftStatus,
     Readings,
+    SnapshotReading,
     VenueReading,
 )
 from quorumbook.node.telemetry.stages import STAGES, StageClock
@@ -40,14 +40,14 @@ def readings(leader: int = 1) -> Readings:
     return Readings(
         Build("0.1.0", "pure"),
         RaftStatus("0c" * 16, 1, "leader", True, 3, leader, 10, 10, 11, "ab" * 32),
-        CheckpointReading(5, "cd" * 32, "ef" * 32),
+        SnapshotReading(5, "cd" * 32, "ef" * 32),
         VenueReading(1, 2, 3, 4, 5, 600, {"UNKNOWN_ORDER": 7}),
         GatewayReading(1, 2, 300, 400, 0, {"THROTTLED": 2}),
         ConsensusReading(1, 9, 4096, 1, {2: 0, 3: 4}, clock_offset_ns=-250_000_000),
         histograms={
             **stages.histograms,
             "fsync": Histogram(),
-            "group_commands": stages.group_commands,
+            "group_commands": stages.entry_commands,
         },
     )
 
@@ -97,7 +97,7 @@ def test_quorum_latency_is_measured_only_for_entries_proposed_by_this_node() -> 
     assert stages.histograms["quorum"].total == 1_000
     assert stages.histograms["total"].total == 5_000
     assert stages.histograms["apply"].count == 2
-    assert stages.group_commands.count == 2
+    assert stages.entry_commands.count == 2
 
 
 def test_every_latency_stage_is_exported() -> None:

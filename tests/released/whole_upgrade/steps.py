@@ -9,7 +9,7 @@ from typing import Final
 from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.services.history.rebuild import rebuild
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.rules_build import RELEASED_RULES
 from tests.cluster.services.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, replayed

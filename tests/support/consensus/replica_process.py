@@ -127,11 +127,11 @@ class ListMachine:
         time.sleep(self.loading_seconds)  # Block the loop, as loading a real snapshot does.
         self.groups = self.snapshots.load()
 
-    def has_group(self) -> bool:
+    def has_entry(self) -> bool:
         """Return whether a proposal is queued."""
         return bool(self.waiting)
 
-    def take_group(self, max_bytes: int) -> bytes | None:
+    def take_entry(self, max_bytes: int) -> bytes | None:
         """Return the next queued proposal, if any."""
         del max_bytes
         return self.waiting.pop(0) if self.waiting else None

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 
 from quorumbook.node.domain.booked import Booked
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MatchKind, Side
 from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS

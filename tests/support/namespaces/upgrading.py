@@ -14,7 +14,7 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.monitoring.rule_file import read_rules
 from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
 from tests.support.namespaces.hosts import OPERATORS, SERVER, URL

@@ -5,8 +5,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from quorumbook.node.consensus.journal.journal import Journal
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.storage.data_directory import DataDirectory, genesis_hash

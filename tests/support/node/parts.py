@@ -9,9 +9,9 @@ from quorumbook.node.gateway.queries.venue_reads import VenueReads
 from quorumbook.node.machine import Machine
 from quorumbook.node.proposer import ProposalSources, Proposer
 from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
+from quorumbook.node.storage.snapshotter import Snapshotter
 from tests.support.consensus.owners import ignore
 
 
@@ -33,13 +33,13 @@ def idle_proposer(machine: Machine, now_ns: Callable[[], int]) -> Proposer:
     return Proposer(machine, sources, idle_spacing(), now_ns)
 
 
-def eager_checkpointer(
+def eager_snapshotter(
     store: SnapshotStore,
     on_durable: Callable[[SnapshotMeta, int], None],
     on_failed: Callable[[BaseException], None],
     now_ns: Callable[[], int] = monotonic_ns,
-) -> Checkpointer:
-    """Return a checkpointer that commits each snapshot as soon as it is encoded."""
-    return Checkpointer(
+) -> Snapshotter:
+    """Return a snapshotter that commits each snapshot as soon as it is encoded."""
+    return Snapshotter(
         store, on_durable, on_failed, now_ns, log_share=lambda: 0.0, may_commit=lambda _meta: True
     )

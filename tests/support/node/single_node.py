@@ -14,8 +14,8 @@ from typing import Any
 
 from nacl.signing import SigningKey
 
+from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import GROUP_HEADER_SIZE, NEWEST_RULES, RULES_VERSION
 from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS, LONGEST_RECOVERY_NS
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.gateway import Gateway
@@ -172,7 +172,7 @@ class SingleNode:
 
     def _commit_at(self, stamp: int, body: bytes, count: int) -> None:
         index = self.venue.log_index + 1
-        length = GROUP_HEADER_SIZE + len(body)
+        length = ENTRY_HEADER_SIZE + len(body)
         header = struct.pack("<ihhqii", length, RULES_VERSION, 0, stamp, count, 0)
         for node in (self, *self.peers):
             node.apply(index, header + body)

@@ -3,23 +3,23 @@
 from collections.abc import Callable
 from time import monotonic_ns
 
-from quorumbook.node.consensus.log_group import build_group
+from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.domain import commands, terms
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.domain.groups import NEWEST_RULES
-from quorumbook.node.engine.snapshot.checkpoint import Checkpoint
+from quorumbook.node.engine.snapshot.encoder import Snapshot
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.machine import UNTOUCHED_COLLECTOR, Machine, MachineOwner, fail_stop
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_session_open
-from quorumbook.node.storage.checkpointer import Checkpointer
 from quorumbook.node.storage.event_journal import EventJournal
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
 from quorumbook.node.storage.snapshot_store import SnapshotStore
+from quorumbook.node.storage.snapshotter import Snapshotter
 from quorumbook.node.telemetry.stages import StageClock
 from tests.support.commands.frames import records_of
 from tests.support.consensus.owners import ignore
-from tests.support.node.parts import eager_checkpointer
+from tests.support.node.parts import eager_snapshotter
 
 OPERATOR = bytes(range(32))
 GENESIS = Genesis(b"the-test-cluster", 0, OPERATOR, default_limits(), NEWEST_RULES)
@@ -32,12 +32,12 @@ def group_of(write: Callable[[CommandFrames], None], first_sequence: int, stamp_
     out = CommandFrames(first_sequence)
     write(out)
     records = records_of(SESSION, out.take())
-    return build_group(records, len(records), stamp_ns)
+    return build_entry(records, len(records), stamp_ns)
 
 
 def opening() -> bytes:
     """Return the group that opens the operator's session."""
-    return build_group([encode_session_open(OPERATOR, 64, bytes(32), bytes(64))], 1, 1)
+    return build_entry([encode_session_open(OPERATOR, 64, bytes(32), bytes(64))], 1, 1)
 
 
 def populate(out: CommandFrames) -> None:
@@ -68,15 +68,15 @@ def machine_of(venue: Venue, store: SnapshotStore) -> tuple[Machine, list[Snapsh
     """Return a machine over `venue`, the snapshots made durable, and the sizes of replies."""
     durable: list[SnapshotMeta] = []
     published: list[int] = []
-    checkpointer = eager_checkpointer(store, lambda meta, _ns: durable.append(meta), _fail)
+    snapshotter = eager_snapshotter(store, lambda meta, _ns: durable.append(meta), _fail)
     events = EventJournal(0, 1 << 20, applied_index=2)
-    machine = lone_machine(venue, events, checkpointer, StageClock(monotonic_ns))
+    machine = lone_machine(venue, events, snapshotter, StageClock(monotonic_ns))
     machine.publish = lambda replies, _events: published.append(len(replies))
     return machine, durable, published
 
 
 def lone_machine(
-    venue: Venue, events: EventJournal, checkpointer: Checkpointer, stages: StageClock
+    venue: Venue, events: EventJournal, snapshotter: Snapshotter, stages: StageClock
 ) -> Machine:
     """Return a machine that no gateway and no peer listens to."""
     owner = MachineOwner(
@@ -92,7 +92,7 @@ def lone_machine(
     return Machine(
         venue,
         events,
-        checkpointer,
+        snapshotter,
         stages,
         owner,
         stop=fail_stop,
@@ -105,16 +105,16 @@ def _fail(error: BaseException) -> None:
     raise error
 
 
-def meta_of(checkpoint: Checkpoint) -> SnapshotMeta:
+def meta_of(snapshot: Snapshot) -> SnapshotMeta:
     """Return the description of the snapshot that a checkpoint becomes."""
     return SnapshotMeta(
-        checkpoint.log_index,
+        snapshot.log_index,
         1,
         1,
-        checkpoint.chain_digest,
-        checkpoint.state_digest,
-        checkpoint.ledger_digest,
-        checkpoint.page_count,
-        checkpoint.stamp_ns,
+        snapshot.chain_digest,
+        snapshot.state_digest,
+        snapshot.ledger_digest,
+        snapshot.page_count,
+        snapshot.stamp_ns,
         GENESIS_HASH,
     )

@@ -98,7 +98,7 @@ class ReferenceExchange:
         """What each operator and each server's administrator was told."""
         self.machines: dict[str, ReferenceMachine] = {}
         if python != sys.executable:  # An older build's nodes know only its own rules.
-            asked = "from quorumbook.node.domain.groups import NEWEST_RULES; print(NEWEST_RULES)"
+            asked = "from quorumbook.node.rules_build import NEWEST_RULES; print(NEWEST_RULES)"
             rules = int(subprocess.check_output([python, "-I", "-c", asked]))
             ending.enter_context(
                 patch("quorumbook.cluster.operations.launch.settings.NEWEST_RULES", rules)

@@ -5,7 +5,7 @@ from functools import partial
 
 from quorumbook.node.domain import rights
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import CloseReason, PauseLevel, PauseScope, Role, Scope
 from tests.support.commands import accounts as a

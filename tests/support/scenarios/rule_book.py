@@ -4,7 +4,7 @@ import re
 from typing import Final, NamedTuple
 
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
-from quorumbook.node.domain.groups import NEWEST_RULES, RULES_VERSION
+from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from tests.support.paths import ROOT
 
 FOLDER: Final = ROOT / "tests/node/engine/scenarios"

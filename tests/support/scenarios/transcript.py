@@ -10,7 +10,7 @@ from typing import Any
 import tests.support.scenarios.order_statements  # noqa: F401 - its sentences join the others
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import MarketState, Side
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c

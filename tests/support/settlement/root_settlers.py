@@ -17,7 +17,7 @@ from quorumbook.cluster.services.settlement.settler.root_verifier import Resourc
 from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.services.settlement.signers.signers import Signer
 from quorumbook.contracts.devchain.accounts import development_keys
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.commands.vault import VaultBind

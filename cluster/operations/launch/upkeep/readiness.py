@@ -8,7 +8,7 @@ from quorumbook.cluster.operations.launch.upkeep.delivery import statuses_of
 from quorumbook.cluster.operations.machines.units import REPORTER
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.runtime.output.visible_text import visible
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 _RECENT_SECONDS: Final = 300
 """A timer renews each server's report every minute."""

@@ -55,7 +55,7 @@ from quorumbook.config import ConfigError
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.loading import read
 from quorumbook.config.text_files import read_text
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 
 _TURN_SECONDS_MAX: Final = 120
 """A web process that is down elsewhere must not keep a country unblocked here."""

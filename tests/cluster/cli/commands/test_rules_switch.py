@@ -8,7 +8,7 @@ import pytest
 
 from quorumbook.client import Client, ClientError
 from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.released import comparison
 from tests.released.installed import Installed, replayed, unpack
 from tests.released.release import RELEASES, Release

@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.local.programs import running_program
 from quorumbook.cluster.runtime.local.side_processes import running
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.failure import VOTE_COUNTED
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
 

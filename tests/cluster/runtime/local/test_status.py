@@ -30,12 +30,12 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.telemetry.http_page import OperatorPage
 from quorumbook.node.telemetry.readings import (
     Build,
-    CheckpointReading,
     ConsensusReading,
     GatewayReading,
     RaftStatus,
     Readings,
     RulesReading,
+    SnapshotReading,
     VenueReading,
 )
 from tests.cluster.runtime.local.test_process_locks import holder_of
@@ -48,7 +48,7 @@ def readings(cluster_id: str, node: int) -> Readings:
     return Readings(
         Build("0.1.0", "pure"),
         RaftStatus(cluster_id, node, "leader", True, 3, node, 10, 10, 11, "ab" * 32),
-        CheckpointReading(),
+        SnapshotReading(),
         VenueReading(1, 2, 3, 4, 5, 600, {}),
         GatewayReading(1, 2, 300, 400, 0, {}),
         ConsensusReading(1, 9, 4096, 1, {}),

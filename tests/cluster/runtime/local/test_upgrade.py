@@ -17,7 +17,7 @@ from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import signal_node, stop_nodes
 from quorumbook.cluster.runtime.local.programs import Program, running_program
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.installations import install
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal

@@ -6,9 +6,9 @@ import pytest
 
 from quorumbook.cluster.services.backups.store import Store
 from quorumbook.node.audit.past_state import JournalEntry, PastState
-from quorumbook.node.audit.replay import GROUP_KIND
+from quorumbook.node.audit.replay import COMMANDS_KIND
 from quorumbook.node.domain import terms
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.engine.venue import Venue, restore
 from quorumbook.node.storage.snapshot_file import read_pages
 from tests.support.backups import GrowingNode, backup_command, digests_at
@@ -42,7 +42,7 @@ def test_venue_with_a_vault_is_recognised_and_a_second_halt_changes_nothing() ->
     state = PastState(GENESIS.encode())
     assert not state.has_vault
     records = [c.record(0, c.SessionOpen(OPERATOR).frame(0)), c.record(1, VaultBind().frame(1))]
-    state.apply(JournalEntry(1, 1, GROUP_KIND, c.group(records, 10**9)))
+    state.apply(JournalEntry(1, 1, COMMANDS_KIND, c.group(records, 10**9)))
     assert state.has_vault
 
     state.halt(0)
@@ -63,7 +63,7 @@ def test_proposed_results_can_be_disputed_for_a_day_after_a_restore(
         old.execute(Propose(market, 10_000))
     state = PastState(old.genesis.encode())
     for index, group in old.log:
-        state.apply(JournalEntry(index, 1, GROUP_KIND, group))
+        state.apply(JournalEntry(index, 1, COMMANDS_KIND, group))
     before_ns, day_ns = old.venue.stamp_ns + 10**6 * SECOND_NS, 86_400 * SECOND_NS
 
     state.halt(before_ns)

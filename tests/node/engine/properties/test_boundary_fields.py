@@ -12,7 +12,7 @@ import pytest
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import KEY_REGISTER, PLACE_WITH_TERMS
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from quorumbook.node.engine.venue import Venue, restore
 from tests.node.engine.properties.test_every_command import Tour

@@ -59,7 +59,7 @@ class Form(NamedTuple):
             "quorumbook.node.engine.venue",
             "quorumbook.node.domain.genesis",
             "quorumbook.node.domain.limits",
-            "quorumbook.node.engine.snapshot.checkpoint",
+            "quorumbook.node.engine.snapshot.encoder",
         )
         return cls(*(import_module(name) for name in names))
 
@@ -250,8 +250,8 @@ def test_compiled_and_interpreted_cores_produce_the_same_output_and_state(
         outputs = []
         for venue, stored in zip(venues, pages, strict=True):
             venue.apply(index, group)
-            outputs.append((venue.replies, venue.events, venue.digest, venue.checkpoint_due))
-            if venue.checkpoint_due:
+            outputs.append((venue.replies, venue.events, venue.digest, venue.snapshot_due))
+            if venue.snapshot_due:
                 outputs[-1] += checkpointed(venue, stored)
         assert outputs[0] == outputs[1], f"group {index}"
     assert pages[0] == pages[1]

@@ -14,7 +14,7 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import MAX_LOTS
-from quorumbook.node.engine.snapshot.checkpoint import digests
+from quorumbook.node.engine.snapshot.encoder import digests
 from quorumbook.node.engine.snapshot.format import SnapshotError
 from quorumbook.node.engine.state.invariants import InvariantError
 from quorumbook.node.engine.venue import restore

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Liquidity
 from tests.support.engine.venue_driver import SECOND_NS, VenueDriver
 from tests.support.flows.busy_market import dense_steps

@@ -6,7 +6,7 @@ import pytest
 
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.scenarios.rule_book import FOLDER, Scenario, scenarios, ways_to_play
 from tests.support.scenarios.transcript import Transcript
 

@@ -19,7 +19,7 @@ from quorumbook.cluster.services.settlement.state_tree.encoding import decode, e
 from quorumbook.cluster.services.settlement.state_tree.netting import Netting
 from quorumbook.cluster.services.settlement.state_tree.solvency import check_solvency
 from quorumbook.cluster.services.settlement.state_tree.tree import rebuild
-from quorumbook.node.domain.groups import NEWEST_RULES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.settlement.state_tree.reference import root_of
