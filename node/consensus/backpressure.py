@@ -110,21 +110,24 @@ class Backpressure:
         self._lacks_majority = must_be_in_time and not self._majority_keeps_up(now, log_time_ns)
 
     def _applied_by_majority(self) -> int:
-        indexes = [self._core.applied_index, *(one.applied_index for one in self._voters.others)]
+        indexes = [
+            self._core.applied_index,
+            *(follower.applied_index for follower in self._voters.others),
+        ]
         return sorted(indexes, reverse=True)[self._voters.majority - 1]
 
     def _majority_keeps_up(self, now: float, log_time_ns: int) -> bool:
         # Silence is measured from the newest answer. If all are silent, the leader itself may have
         # stalled, and nothing is committed anyway.
-        newest = max([one.last_answer_at for one in self._voters.others], default=now)
+        newest = max([follower.last_answer_at for follower in self._voters.others], default=now)
         heard_since = newest - _SILENT_HEARTBEATS * self._timing.heartbeat
         return self._voters.is_majority(
             [
-                one.peer
-                for one in self._voters.others
-                if one.connected
-                and (one.last_answer_at >= heard_since or now < one.slow_until)
-                and not self.is_behind(one, log_time_ns)
+                follower.peer
+                for follower in self._voters.others
+                if follower.connected
+                and (follower.last_answer_at >= heard_since or now < follower.slow_until)
+                and not self.is_behind(follower, log_time_ns)
             ]
         )
 

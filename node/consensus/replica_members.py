@@ -113,7 +113,7 @@ class ReplicaMembers:
     def _count_tellers(self, listed: Membership) -> int:
         """Count only voters, if any are known: a joining node repeats what one peer tells it."""
         voters = self.committed.voters + self.history.newest.voters
-        tellers = [peer for peer, one in self._told.items() if one.encode() == listed.encode()]
+        tellers = [peer for peer, told in self._told.items() if told.encode() == listed.encode()]
         return len([peer for peer in tellers if peer in voters or not voters])
 
     def _has_lost_its_disk(self, committed: Membership, core: RaftCore) -> bool:
@@ -176,7 +176,7 @@ class ReplicaMembers:
         for asked, future in self._asked:
             if asked == listed and not future.done():
                 future.set_result(listed)
-        self._asked = [one for one in self._asked if not one[1].done()]
+        self._asked = [request for request in self._asked if not request[1].done()]
 
     def fail_requests(self) -> None:
         """End the waiting: this node does not lead any more."""
@@ -189,8 +189,8 @@ class ReplicaMembers:
 
     def _peer_addresses(self) -> dict[int, list[tuple[str, int]]]:
         """Return where each peer may be, the newest address first."""
-        lists = sorted((self.committed, self.history.newest), key=lambda one: -one.version)
-        places = [(one.number, one.address) for listed in lists for one in listed.members]
+        lists = sorted((self.committed, self.history.newest), key=lambda listed: -listed.version)
+        places = [(member.number, member.address) for listed in lists for member in listed.members]
         found: dict[int, list[tuple[str, int]]] = {}
         for peer, address in (*places, *self._settings.items()):
             if peer != self._node and not self.committed.has_removed(peer):

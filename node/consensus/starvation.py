@@ -99,13 +99,13 @@ class Starvation:
         if own < STARVED_THOUSANDTHS or now < self._handed_over_at + RETRY_SECONDS:
             return
         successors = [
-            one
-            for one in self._guard.voters.others
-            if now - one.stalled_reported_at < SECONDS_MEASURED
-            and one.stalled_thousandths * TIMES_BETTER <= own
-            and not self._is_behind(one)
+            follower
+            for follower in self._guard.voters.others
+            if now - follower.stalled_reported_at < SECONDS_MEASURED
+            and follower.stalled_thousandths * TIMES_BETTER <= own
+            and not self._is_behind(follower)
         ]
-        for successor in sorted(successors, key=lambda one: one.stalled_thousandths):
+        for successor in sorted(successors, key=lambda follower: follower.stalled_thousandths):
             if self._guard.election.transfer(successor.peer):
                 self._handed_over_at = now
                 log.warning("leader_starved", stalled_share=own / 1_000, successor=successor.peer)

@@ -46,7 +46,7 @@ class TickSchedule:
         if not self.is_idle:
             return timing.heartbeat / 2
         if guard.core.is_leader:
-            sent_at = min([one.sent_at for one in guard.peers.values()], default=now)
+            sent_at = min([peer.sent_at for peer in guard.peers.values()], default=now)
             # Heartbeats that are due leave right after this tick.
             left = sent_at + timing.heartbeat - now
             return (left if left > 0 else timing.heartbeat) + _ROUNDING_SECONDS
@@ -58,5 +58,5 @@ class TickSchedule:
         return (
             guard.core.leader is not None
             and guard.core.applied_index == guard.journal.last_index
-            and all(one.connected for one in guard.peers.values())
+            and all(peer.connected for peer in guard.peers.values())
         )

@@ -333,7 +333,10 @@ class PeerTransport:
             if not is_long:
                 self._timed_out.add(peer)
             raise
-        self._dialled = [*(one for one in self._dialled if not one.closed.is_set()), connection]
+        self._dialled = [
+            *(dialled for dialled in self._dialled if not dialled.closed.is_set()),
+            connection,
+        ]
         await connection.closed.wait()
         return peer in self._reached
 
@@ -385,7 +388,7 @@ class PeerTransport:
 
     def still_arriving(self) -> list[int]:
         """Return the peers of which more of an incomplete message has come since the last call."""
-        return [peer for peer, one in self._connections.items() if one.take_growth()]
+        return [peer for peer, connection in self._connections.items() if connection.take_growth()]
 
     @property
     def connected(self) -> list[int]:
@@ -401,7 +404,9 @@ class PeerTransport:
         await self.dialler.stop()
         await asyncio.gather(*self._tasks, return_exceptions=True)
         await _abort_all([*self._connections.values(), *self._pending_connections])
-        await _abort_all([one for one in self._dialled if not one.closed.is_set()])
+        await _abort_all(
+            [connection for connection in self._dialled if not connection.closed.is_set()]
+        )
         if self._server is not None:
             await self._server.wait_closed()
 

@@ -231,7 +231,7 @@ class Election:
 
     def _is_elected_by(self, votes: dict[int, bool]) -> bool:
         """Return whether a majority that is not in doubt has voted for this node, or everybody."""
-        electors = [one.peer for one in self._electors()]
+        electors = [elector.peer for elector in self._electors()]
         voted = [peer for peer in electors if peer in votes]
         sound = [peer for peer in voted if not votes[peer]]
         if len(voted) == len(electors):
@@ -259,14 +259,14 @@ class Election:
     def _check_quorum(self, now: float) -> None:
         """Step down if no majority has answered for an election timeout (section 6.2)."""
         if now < self._first_answers_due and self._voters.is_majority(
-            [one.peer for one in self._voters.others if one.last_answer_at > self._won_at]
+            [voter.peer for voter in self._voters.others if voter.last_answer_at > self._won_at]
         ):
             self._first_answers_due = NEVER  # They have come, so silence is a fault from now on.
         least = now - self._timing.election_most
         heard = [
-            one.peer
-            for one in self._voters.others
-            if one.last_answer_at + self._grace(one.slow_until, now) > least
+            voter.peer
+            for voter in self._voters.others
+            if voter.last_answer_at + self._grace(voter.slow_until, now) > least
         ]
         if not self._voters.is_majority(heard):
             if now >= max(self._excused_until, self._first_answers_due):
@@ -431,7 +431,9 @@ class Election:
         if not self._core.is_leader or not candidates:
             return False
         staying = [progress for progress in candidates if not self.is_leaving(progress.peer)]
-        best = max(staying or candidates, key=lambda one: (one.match_index, -one.peer))
+        best = max(
+            staying or candidates, key=lambda candidate: (candidate.match_index, -candidate.peer)
+        )
         self.transferring_to = best.peer
         now = self._now()
         self._transfer_until = now + self._timing.election_most

@@ -90,8 +90,8 @@ class MemberChanges:
             return
         peers = self._peers.values()
         silent_since = self._now() - self._timing.silent_voter
-        caught_up = [one.peer for one in peers if self._has_caught_up(one)]
-        silent = [one.peer for one in peers if one.last_answer_at < silent_since]
+        caught_up = [member.peer for member in peers if self._has_caught_up(member)]
+        silent = [member.peer for member in peers if member.last_answer_at < silent_since]
         following = next_list(current, self._core.number, caught_up, silent)
         if following is None or not self._majority_answers(following):
             return
@@ -124,7 +124,9 @@ class MemberChanges:
     def _majority_answers(self, following: Membership) -> bool:
         # A list counts at once: without a majority of it, nothing would be committed any more.
         voters = following.voters
-        answering = [one for one in voters if one == self._core.number or self._answers(one)]
+        answering = [
+            voter for voter in voters if voter == self._core.number or self._answers(voter)
+        ]
         return len(answering) > len(voters) // 2
 
     def _answers(self, peer: int) -> bool:
@@ -146,8 +148,8 @@ class MemberChanges:
 
         A leader never removes itself. This is the first of the two ways in section 4.2.2.
         """
-        staying = [one for one in following.voters if one in following.final_voters]
-        able = [one for one in staying if self._answers(one)]
+        staying = [voter for voter in following.voters if voter in following.final_voters]
+        able = [voter for voter in staying if self._answers(voter)]
         now = self._now()
         if not able or now < self._transfer_at:
             return

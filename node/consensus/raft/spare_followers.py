@@ -57,7 +57,7 @@ def _keeps_up(progress: Progress) -> bool:
     )
 
 
-def _is_ahead(one: Progress, other: Progress) -> bool:
-    if one.match_index != other.match_index:
-        return one.match_index > other.match_index
-    return one.peer < other.peer
+def _is_ahead(follower: Progress, other: Progress) -> bool:
+    if follower.match_index != other.match_index:
+        return follower.match_index > other.match_index
+    return follower.peer < other.peer

@@ -248,9 +248,9 @@ def make_room(state: State, registered: list[Key], key: Key | None) -> None:
     if not needs_slot(state, registered, key):
         return
     oldest: Key | None = None
-    for one in registered:
-        if has_ended(one) and (oldest is None or one.number < oldest.number):
-            oldest = one
+    for candidate in registered:
+        if has_ended(candidate) and (oldest is None or candidate.number < oldest.number):
+            oldest = candidate
     require(oldest is not None, "no key of a wallet gives its place back")
     assert oldest is not None
     registered.remove(oldest)

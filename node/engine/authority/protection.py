@@ -153,9 +153,9 @@ def is_granted_by_operator(state: State, key: Key) -> bool:
 
 def end_trading(state: State, key: Key) -> i64:
     """Cancel the orders of a key and its agents, and revoke a trader's; return the extra work."""
-    for one in [key, *granted_by(state, key)]:
-        if one.has_orders:
-            purge_key(state, one, terms.CLOSE_BY_KEY_STOP)
+    for ended in [key, *granted_by(state, key)]:
+        if ended.has_orders:
+            purge_key(state, ended, terms.CLOSE_BY_KEY_STOP)
     if key.role == terms.TRADER and key.revoked == 0:
         keys.revoke(state, key)
     return len(agents_of(state, key.account))

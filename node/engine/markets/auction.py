@@ -323,16 +323,16 @@ def execute_auction_fill(
     """Let two orders trade. Neither belongs to a group."""
     require(older.account is not newer.account, "an account's own orders cross in a call")
     lots = min(older.leaves, newer.leaves)
-    one = market.book.side(older.is_bid).level(older.book_price)
+    level = market.book.side(older.is_bid).level(older.book_price)
     other = market.book.side(newer.is_bid).level(newer.book_price)
-    assert one is not None
+    assert level is not None
     assert other is not None
-    one.lots -= lots
+    level.lots -= lots
     other.lots -= lots
     execute(state, market, price, older, newer, lots, called=True)
     if moves_price(state, older.account, newer.account):
         update_reference_price(state, market, price)
-    publish_level(state, market, one, older.is_bid)
+    publish_level(state, market, level, older.is_bid)
     publish_level(state, market, other, newer.is_bid)
 
 

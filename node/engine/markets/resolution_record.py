@@ -64,7 +64,10 @@ def is_held(market: Market) -> bool:
 
     One outcome of an exclusive event can settle all of them, so a hold on one counts for each.
     """
-    return any(one.resolution is not None and one.resolution.held_by != 0 for one in market.pool())
+    return any(
+        outcome.resolution is not None and outcome.resolution.held_by != 0
+        for outcome in market.pool()
+    )
 
 
 def overrule_rivals(state: State, winner: Market) -> None:

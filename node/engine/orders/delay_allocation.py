@@ -52,8 +52,8 @@ def allocate(
         allocations[-1].cash += walk.budget
         if arrival.reason == terms.CLOSE_BY_SPENDING:  # At a lower price, its money buys more lots.
             allocations[-1].lots += walk.needed
-        for one in allocations:  # A maker may quote again with more orders. Rounds down.
-            one.fills += walk.visits // len(allocations)
+        for allocation in allocations:  # A maker may quote again with more orders. Rounds down.
+            allocation.fills += walk.visits // len(allocations)
     return arrival
 
 
@@ -179,10 +179,10 @@ def keep_one_owner(
     search = OfferSearch(state, market, request.is_bid, worst_price, arrival)
     met = arrival.allocations.by_owner
     arrival.allocations.by_owner = {}
-    for one in met.values():
-        whole = Allocation(one.owner, fills, request.lots, request.spend)
+    for allocation in met.values():
+        whole = Allocation(allocation.owner, fills, request.lots, request.spend)
         if fills_whole(state, request, market.rules.schedule, search.offers_of(whole)):
-            arrival.allocations.by_owner[one.owner.number] = whole
+            arrival.allocations.by_owner[allocation.owner.number] = whole
             return
 
 
@@ -241,7 +241,8 @@ def next_offer(makers: BookSide, limit: i64, last: Order | None) -> Order | None
 def by_priority(offers: list[Order]) -> list[Order]:
     """Return the offers of one side by price and then time, each of them once."""
     ranked = {
-        (-one.book_price if one.is_bid else one.book_price, one.priority): one for one in offers
+        (-offer.book_price if offer.is_bid else offer.book_price, offer.priority): offer
+        for offer in offers
     }
     return [ranked[rank] for rank in sorted(ranked)]
 
@@ -264,10 +265,10 @@ class OfferSearch:
     def offers_of(self, allocation: Allocation) -> list[Order]:
         """Return the offers that an allocation may fill, the best first."""
         usable = [
-            one
-            for one in self.orders_of(allocation.owner)
-            if self.lowest <= one.book_price <= self.highest
-            and not one.is_inactive(self.state.stamp_ns)
+            order
+            for order in self.orders_of(allocation.owner)
+            if self.lowest <= order.book_price <= self.highest
+            and not order.is_inactive(self.state.stamp_ns)
         ]
         return by_priority(usable)[: allocation.fills]
 

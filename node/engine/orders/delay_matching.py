@@ -35,7 +35,9 @@ def trade_allocations(state: State, request: OrderRequest, taker: Order, arrival
     market = taker.position.market
     allocations = list(arrival.allocations.by_owner.values())
     search = OfferSearch(state, market, taker.is_bid, taker.book_price, arrival)
-    offers = by_priority([offer for one in allocations for offer in search.offers_of(one)])
+    offers = by_priority(
+        [offer for allocation in allocations for offer in search.offers_of(allocation)]
+    )
     is_fill_or_kill = taker.time_in_force == terms.FOK
     if is_fill_or_kill and not fills_whole(state, request, taker.schedule, offers):
         return terms.CLOSE_BY_IMMEDIATE
@@ -46,7 +48,7 @@ def trade_allocations(state: State, request: OrderRequest, taker: Order, arrival
         # Even if that offer has gone. The halt cancels later orders, so it must not be optional.
         trigger_circuit_breaker(state, market, arrival.halt_price)
         return terms.CLOSE_BY_HALT
-    is_complete = all(one.lots == 0 for one in allocations)
+    is_complete = all(allocation.lots == 0 for allocation in allocations)
     if is_fill_or_kill or (is_complete and is_spent):
         return terms.CLOSE_BY_SPENDING
     if is_complete and arrival.reason != 0 and arrival.halt_price == 0:
@@ -63,8 +65,8 @@ def fill_offers(
     is_spent = False
     changed: PriceLevel | None = None
     purses = {
-        number: OrderBudget(taker.schedule, one.cash, 0, 0)
-        for number, one in arrival.allocations.by_owner.items()
+        number: OrderBudget(taker.schedule, allotted.cash, 0, 0)
+        for number, allotted in arrival.allocations.by_owner.items()
     }
     for maker in offers:
         allocation = arrival.allocations.by_owner[owner_number(maker.account)]

@@ -78,11 +78,11 @@ def may_meet_protected_order(state: State, request: OrderRequest, account: Accou
     if request.self_trade == terms.CANCEL_RESTING and not is_limited_to_own(state, key):
         return False
     visits: i64 = state.limits[limits.FILLS_PER_ORDER]
-    for one in [account, *others_of_owner(account)]:
-        position = one.positions.get(request.market)
+    for sibling in [account, *others_of_owner(account)]:
+        position = sibling.positions.get(request.market)
         if position is None:
             continue
-        is_spared = one is not account and request.self_trade & terms.SAME_ACCOUNT != 0
+        is_spared = sibling is not account and request.self_trade & terms.SAME_ACCOUNT != 0
         own = position.first_ask if request.is_bid else position.first_bid
         while own is not None:
             if visits == 0:

@@ -36,11 +36,11 @@ class Allocations(Record):
 
     def encode(self, out: BytesWriter) -> None:
         """Append an ALLOCATION record for each owner."""
-        for one in self.by_owner.values():
+        for allocation in self.by_owner.values():
             write_i64_le(out, self.order_id)
-            write_pair(out, one.owner.number, one.fills)
-            write_i64_le(out, one.lots)
-            write_i64_le(out, one.cash)
+            write_pair(out, allocation.owner.number, allocation.fills)
+            write_i64_le(out, allocation.lots)
+            write_i64_le(out, allocation.cash)
 
 
 class Arrival(Record):

@@ -101,11 +101,11 @@ class TimerHeap:
         entry.heap_index = i32(place)
 
 
-def comes_before(one: HeapEntry, other: HeapEntry) -> bool:
+def comes_before(timer: HeapEntry, other: HeapEntry) -> bool:
     """Return whether `one` is due first."""
-    if one.due_ns != other.due_ns:
-        return one.due_ns < other.due_ns
-    return one.id < other.id
+    if timer.due_ns != other.due_ns:
+        return timer.due_ns < other.due_ns
+    return timer.id < other.id
 
 
 CIRCUIT_BREAKER_END: Final = 5

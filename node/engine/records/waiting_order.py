@@ -103,7 +103,7 @@ class Delays:
 
     def of_account(self, account: Account) -> list[WaitingOrder]:
         """Return the waiting orders of one account, oldest first."""
-        return [one for one in self.of_owner(account) if one.order.account is account]
+        return [waiting for waiting in self.of_owner(account) if waiting.order.account is account]
 
     def first(self) -> WaitingOrder | None:
         """Return the order that is due first, or None."""

@@ -97,9 +97,9 @@ def account_rate_limit(state: State, factor: i64) -> RateLimit:
     costs = state.limits
     quote = layout.QUOTE_LEGS * costs[limits.RATE_COST_PLACE]
     # Two at a time: for three, compiled code creates objects.
-    one = max(costs[limits.RATE_COST_AMEND], costs[limits.RATE_COST_CANCEL])
+    single = max(costs[limits.RATE_COST_AMEND], costs[limits.RATE_COST_CANCEL])
     burst = min(costs[limits.RATE_BURST] * factor, MOST_BURST) * TOKEN
-    return RateLimit(costs[limits.RATE_REFILL] * factor, burst, max(quote, one) * TOKEN)
+    return RateLimit(costs[limits.RATE_REFILL] * factor, burst, max(quote, single) * TOKEN)
 
 
 def agent_rate_limit(agent: Agent) -> RateLimit:

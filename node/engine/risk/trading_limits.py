@@ -44,14 +44,16 @@ def set_trading_limits(state: State, frame: bytes, offset: i64, result: CommandR
 
 def limit_account(state: State, account: Account, wanted: TradingLimits) -> None:
     """Limit an account and its subaccounts, so that a reduce-only owner has no other way in."""
-    free = [one for one in [account, *subaccounts_of(account)] if not is_reduce_only(one)]
+    free = [
+        limited for limited in [account, *subaccounts_of(account)] if not is_reduce_only(limited)
+    ]
     state.add_trading_limits(wanted)
-    for one in free:
-        if is_reduce_only(one) and one.has_orders:
+    for limited in free:
+        if is_reduce_only(limited) and limited.has_orders:
             # Which orders reduce the position depends on which ones fill. So all are cancelled, and
             # the owner can enter valid ones again.
-            purge_account(state, one, terms.CLOSE_BY_REDUCE_ONLY)
-            for waiting in state.delays.of_account(one):
+            purge_account(state, limited, terms.CLOSE_BY_REDUCE_ONLY)
+            for waiting in state.delays.of_account(limited):
                 cancel_waiting(state, waiting, terms.CLOSE_BY_REDUCE_ONLY)
 
 

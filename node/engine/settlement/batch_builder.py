@@ -271,7 +271,7 @@ def charge_withdrawal_fees(
     """
     house = vault.accounts[FEE_HOLDER]
     assert house is not None
-    changed: dict[int, VaultAccount] = {one.number: one for one in holders}
+    changed: dict[int, VaultAccount] = {holder.number: holder for holder in holders}
     changed[house.number] = house
     for request in first_in_line(state, most):
         vault_account = vault_account_of(request.account)

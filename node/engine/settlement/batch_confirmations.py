@@ -214,7 +214,7 @@ def record_vault_progress(
 
 def update_confirmations(state: State, vault: Vault) -> None:
     """Announce the confirmed batches if they have changed. A final batch stays final."""
-    witnesses = [one for one in vault.witnesses.values() if one.key.counts_for_quorum]
+    witnesses = [witness for witness in vault.witnesses.values() if witness.key.counts_for_quorum]
     final = max(vault.final, seen_by_most(state, [report.final for report in witnesses]))
     safe = max(final, seen_by_most(state, [report.safe for report in witnesses]))
     posted = max(safe, seen_by_most(state, [report.posted for report in witnesses]))

@@ -114,11 +114,11 @@ def write_date(out: BytesWriter, markets: list[Market], stamp_ns: i64) -> None:
 def write_positions(out: BytesWriter, changes: list[MarketChanges]) -> i64:
     """Append the changed positions by pool; return by how many lots the collateral has grown."""
     pools: dict[int, list[MarketChanges]] = {}
-    for one in changes:
-        if len(one.moved) > 0:
-            pooled = one.market.pooled
+    for market_changes in changes:
+        if len(market_changes.moved) > 0:
+            pooled = market_changes.market.pooled
             assert pooled is not None
-            pools.setdefault(pooled.pool, []).append(one)
+            pools.setdefault(pooled.pool, []).append(market_changes)
     write_count(out, len(pools))
     locked: i64 = 0
     for number in sorted(pools):
@@ -128,9 +128,11 @@ def write_positions(out: BytesWriter, changes: list[MarketChanges]) -> i64:
         write_i64_be(out, sets)
         write_count(out, len(pool))
         locked += sets
-        for one in pool:
-            require(sum_of(one) == sets, "longs and shorts of a pool have changed unequally")
-            locked += write_market(out, one)
+        for market_changes in pool:
+            require(
+                sum_of(market_changes) == sets, "longs and shorts of a pool have changed unequally"
+            )
+            locked += write_market(out, market_changes)
         whole = sets == 0 or len(pool) == len(pool[0].market.event.markets)
         require(whole, "a set has not come to every market of its pool")
     return locked
@@ -166,12 +168,12 @@ def write_prices(out: BytesWriter, markets: list[Market]) -> None:
 
 def write_payouts(out: BytesWriter, changes: list[MarketChanges]) -> None:
     """Append the vault accounts to pay at the final price of a market."""
-    paying = [one for one in changes if len(one.paid) > 0]
+    paying = [market_changes for market_changes in changes if len(market_changes.paid) > 0]
     write_count(out, len(paying))
-    for one in paying:
-        write_i32_be(out, i32(one.market.number))
-        write_count(out, len(one.paid))
-        for position_change in one.paid:
+    for market_changes in paying:
+        write_i32_be(out, i32(market_changes.market.number))
+        write_count(out, len(market_changes.paid))
+        for position_change in market_changes.paid:
             write_i32_be(out, i32(position_change.vault_account.number))
 
 

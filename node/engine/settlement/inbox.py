@@ -147,13 +147,13 @@ def majority_entry(state: State, vault: Vault, index: i64) -> ReportedEntry | No
         sighting = report.entries.get(index)
         if sighting is not None and report.key.counts_for_quorum:
             said.append(sighting)
-    for one in said:
+    for candidate in said:
         count: i64 = 0
         for other in said:
-            if one.agrees(other):
+            if candidate.agrees(other):
                 count += 1
         if count >= needed:
-            return one
+            return candidate
     return None
 
 

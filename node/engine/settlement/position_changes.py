@@ -268,10 +268,10 @@ def begin_pool(state: State, vault: Vault, market: Market) -> None:
     markets = market.pool()
     first = markets[0]
     vault.beginning.append(first)
-    for one in markets:
-        vault.add_pooled(one, first.number, BEGINS)
-        if one.is_settled:
-            record_final_price(state, one)
+    for outcome in markets:
+        vault.add_pooled(outcome, first.number, BEGINS)
+        if outcome.is_settled:
+            record_final_price(state, outcome)
     size = BYTES_OF_NEW_POOL + BYTES_OF_NEW_MARKET * len(markets)
     add_cost(state, vault, POOL_GAS * (len(markets) + 1), size)
     note_new_fallbacks(state, market)

@@ -34,23 +34,23 @@ class LoadAhead:
         """Ask for the accounts and positions of the ORDER records in a page."""
         batch = self.batch[: len(page) // records.ORDER_SIZE if self.is_on else 0]
         offset: i64 = 0
-        for one in batch:
-            one.is_new = True
-            one.book_price = 0
-            one.account_number = i32_at(page, offset + records.ORDER_ACCOUNT)
-            one.market = i32_at(page, offset + records.ORDER_MARKET)
-            one.client_order_id = read_i64_le(page, offset + records.ORDER_CLIENT_ORDER_ID)
-            one.fetch_market()
+        for upcoming in batch:
+            upcoming.is_new = True
+            upcoming.book_price = 0
+            upcoming.account_number = i32_at(page, offset + records.ORDER_ACCOUNT)
+            upcoming.market = i32_at(page, offset + records.ORDER_MARKET)
+            upcoming.client_order_id = read_i64_le(page, offset + records.ORDER_CLIENT_ORDER_ID)
+            upcoming.fetch_market()
             offset += records.ORDER_SIZE
-        for one in batch:
-            one.fetch_account()
-            one.fetch_book()
-        for one in batch:
-            one.fetch_tables()
-        for one in batch:
-            one.fetch_slots()
-        for one in batch:
-            one.fetch_references()
+        for upcoming in batch:
+            upcoming.fetch_account()
+            upcoming.fetch_book()
+        for upcoming in batch:
+            upcoming.fetch_tables()
+        for upcoming in batch:
+            upcoming.fetch_slots()
+        for upcoming in batch:
+            upcoming.fetch_references()
 
     def fetch_levels(self, orders: list[Order]) -> None:
         """Ask for the price levels that up to `BATCH` loaded orders are about to join."""
@@ -60,27 +60,27 @@ class LoadAhead:
             prefetch(order.account, 3)
         for order in orders:
             prefetch(order.position.market, 6)
-        for place, one in enumerate(batch):
+        for place, upcoming in enumerate(batch):
             order = orders[place]
-            one.account_number = 0
-            one.is_new = True
-            one.market = order.position.market.number
-            one.is_bid = order.is_bid
-            one.book_price = order.book_price
-            one.fetch_book()
-        for one in batch:
-            one.fetch_sides()
-        for one in batch:
-            one.fetch_page_list()
-        for one in batch:
-            one.fetch_page_slot()
-        for one in batch:
-            one.fetch_tables()
-        for one in batch:
-            one.fetch_slots()
-        for one in batch:
-            one.fetch_references()
-        for one in batch:
-            one.fetch_order()
-        for one in batch:
-            one.fetch_neighbours()
+            upcoming.account_number = 0
+            upcoming.is_new = True
+            upcoming.market = order.position.market.number
+            upcoming.is_bid = order.is_bid
+            upcoming.book_price = order.book_price
+            upcoming.fetch_book()
+        for upcoming in batch:
+            upcoming.fetch_sides()
+        for upcoming in batch:
+            upcoming.fetch_page_list()
+        for upcoming in batch:
+            upcoming.fetch_page_slot()
+        for upcoming in batch:
+            upcoming.fetch_tables()
+        for upcoming in batch:
+            upcoming.fetch_slots()
+        for upcoming in batch:
+            upcoming.fetch_references()
+        for upcoming in batch:
+            upcoming.fetch_order()
+        for upcoming in batch:
+            upcoming.fetch_neighbours()
