@@ -80,10 +80,18 @@ class Journal:
         files.make_directory(directory)
         recovered = recover(files, directory)
         self.entries: list[Entry] = recovered.entries
+        """The log. entries[i] has the index base_index + i, and terms never decrease along it."""
         self.base_index = recovered.base_index
+        """The first index in the log. A durable snapshot covers all entries before it."""
         self.term = recovered.term
+        """Raft's current term. It never decreases."""
         self.vote = recovered.vote
+        """Whom this node has voted for in `term`, or 0. Once cast, it stays until a later term.
+
+        No vote leaves the node before `term_is_durable`.
+        """
         self.commit = recovered.commit
+        """The highest index known to be committed. The disk's copy may lag: it is only a hint."""
         self._commit_recorded = recovered.commit
         self._exposed = recovered.exposed
         self._vote_position = 0
@@ -100,9 +108,13 @@ class Journal:
         self.position = 0
         """Records added since opening."""
         self.synced_position = 0
-        """Records made durable since opening."""
+        """Records made durable since opening: synced_position <= position."""
         self.synced_index = self.last_index
-        """The last entry that is durable."""
+        """The last entry that is durable: synced_index <= last_index.
+
+        This node counts towards a commit only up to here. Truncation lowers it, also in a flush
+        that is running, so that an entry never counts as durable because the one it replaced was.
+        """
         self.bytes = sum(len(entry[0]) for entry in self.entries)
         """Payload bytes in memory."""
         self._durable = self._state()

@@ -88,6 +88,7 @@ class Election:
         self._pre_term = 0
         """The term for which pre-votes are counted, or 0 for none."""
         self._votes: dict[int, bool] = {}
+        """Each campaign starts it empty, so it counts a voter once, and only for its own term."""
         self.may_vote = checks.may_vote
         self.may_campaign = checks.may_campaign
         self.is_in_doubt = checks.is_in_doubt

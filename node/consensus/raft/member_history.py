@@ -17,7 +17,10 @@ class MemberHistory:
         """Use `first` while neither snapshot nor log has a list."""
         self._first = first
         self._lists = [(0, first)]
-        """Each with the index from which on it counts."""
+        """Each with the index from which on it counts. The indexes ascend, and the first is 0.
+
+        A list counts as soon as it is in the log, committed or not, and goes when its entry is cut.
+        """
 
     @property
     def newest(self) -> Membership:
