@@ -1,7 +1,8 @@
 """Encodes a batch: its sections, big-endian and packed, as the vault reads them.
 
-All entries ascend and none is 0, so one set of changes has one encoding. docs/settlement.md has the
-layout, and says why the sums that are required here are correct.
+All entries ascend and none is 0, so one set of changes has one encoding.
+docs/auditors/vault-accounting.md has the layout, and says why the sums that are required here are
+correct.
 """
 
 from __future__ import annotations
