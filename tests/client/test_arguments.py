@@ -33,7 +33,7 @@ from tests.support.node.single_node import CLUSTER_ID, OPERATOR, TRADERS, Single
 
 pytestmark = pytest.mark.integration
 
-PARTS = ("orders", "groups", "parlays", "accounts", "admin", "resolving", "queries", "vault")
+PARTS = ("orders", "order_groups", "parlays", "accounts", "admin", "resolving", "queries", "vault")
 FITTING = (
     *((1 << 63) - 1, (1 << 31) - 1, True, "x" * 64, None),
     *(bytes(size) for size in (16, 20, 32, 65)),
