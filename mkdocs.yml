@@ -11,7 +11,6 @@ not_in_nav: |
   # Reached from sdk.md and rest-api.md.
   /reference/sdk-*.md
   /reference/rest-api-*.md
-  /settlement.md
 
 theme:
   name: readthedocs
