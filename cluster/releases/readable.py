@@ -25,7 +25,7 @@ from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.entries import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
-    "client.history": "parlays revenue schema source totals",
+    "client.history": "parlays proposals revenue schema source totals",
     "cluster.runtime.catalogue": "change_log heartbeats "
     "key_uses key_wallets live_prices live_scores "
     "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "

@@ -167,12 +167,13 @@ def test_first_operator_cannot_name_another_vault(founders: Founders) -> None:
     outdated = deploy.creation_code(
         web3, deploy.Code(terms.version, 1).artefact, *terms[:-2], terms.withdrawal_delay
     )
+    newest = deploy.creation_code(
+        web3, deploy.newest_code(terms.version).artefact, *terms[:-2], terms.withdrawal_delay
+    )
     vaults = {
         "outdated revision": deployment._create(web3, payer, outdated),
         "signers: ": work.deploy(with_other_signer(true).agreement, payer),
-        "not created by the code": deployment.deploy_vault(
-            web3, payer, terms, lambda *given: deployment._create(web3, payer, given[2] + bytes(32))
-        ),
+        "not created by the code": deployment._create(web3, payer, newest + bytes(32)),
     }
     for reason, (address, block) in vaults.items():
         false = replace(true, agreement=replace(true.agreement, vault=address, vault_block=block))
