@@ -97,3 +97,13 @@ print([name for name in sys.modules if name.startswith("quorumbook.client")])
 """
     command = [sys.executable, "-c", program]
     assert subprocess.run(command, capture_output=True, text=True, check=True).stdout == "[]\n"
+
+
+@pytest.mark.integration
+def test_entry_points_that_the_last_release_calls_still_start(tmp_path: Path) -> None:
+    program = "from quorumbook.cluster.app import main; main()"
+    assert subprocess.check_output([sys.executable, "-c", program, "--version"])
+
+    check = [sys.executable, "-m", "quorumbook.cluster.deploy.autostart_check", str(tmp_path)]
+    done = subprocess.run([*check, "stop"], capture_output=True, text=True, check=False)
+    assert (done.returncode, str(tmp_path) in done.stderr) == (1, True), done.stderr

@@ -24,6 +24,8 @@ from quorumbook.node.passing_errors import WAIT_VARIABLE
 from quorumbook.node.watchdog import ALIVE_VARIABLE
 
 FOLDER: Final = "autostart"
+_CHECK: Final = "quorumbook.cluster.deploy.autostart_check"
+"""Stored scripts have this name, so it must never change."""
 UNITS: Final = Path("/etc/systemd/system")
 PAUSED: Final = "autostart is paused until the next `quorumbook up --detach`"
 _CHECK_LOCK: Final = "check.lock"
@@ -76,7 +78,7 @@ def resume_autostart(root: Path) -> None:
 def use_this_installation(root: Path) -> None:
     """Let systemd start programs with this process's version, if autostart is set up."""
     folder, program = root.resolve() / FOLDER, Program.own()
-    words = [program.python, "-P", "-m", f"{__name__}_check", str(folder.parent)]
+    words = [program.python, "-P", "-m", _CHECK, str(folder.parent)]
     lines = [
         shlex.join([".", str(folder / "variables")]),
         *([_export("PYTHONPATH", program.path)] if program.path else []),

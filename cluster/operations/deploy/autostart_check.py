@@ -3,7 +3,6 @@
 import json
 import os
 import signal
-import sys
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -146,7 +145,3 @@ def main(folder: str, action: str) -> int:
     for failure in failures:
         print_lines(failure, err=True)
     return int(bool(failures))
-
-
-if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))

@@ -1,0 +1,1 @@
+"""What the autostart of an installed exchange calls. Its script has this path."""
