@@ -12,8 +12,6 @@ SWITCHING_RULES: Final = 2
 """An operator can switch to newer rules with RULES_SET."""
 REGISTERED_KEYS: Final = 2
 """An owner's wallet can register keys for its account."""
-EXPIRY_KEEPS_PRIORITY: Final = 2
-"""An order keeps its place in the queue when its expiry changes."""
 GRADUAL_REFERENCE_PRICE: Final = 2
 """The reference price follows trades gradually, instead of jumping to the last fill."""
 OWN_TRADES_MOVE_NO_PRICE: Final = 2

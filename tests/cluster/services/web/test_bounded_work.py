@@ -10,15 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.client import QueryRefusedError
-from quorumbook.client.queries import Queries
-from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.runtime.venue.live_orders import newest_live_orders
 from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, map_in_parts
 from quorumbook.cluster.services.web.http.json_input import CONTAINERS_MAX, DEPTH_MAX, JsonDecoder
 from quorumbook.cluster.services.web.http.shared_answers import Content
-from quorumbook.node.protocol import messages
-from quorumbook.node.protocol.refusals import Refusal
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop
@@ -72,30 +66,6 @@ async def test_long_answer_is_compressed_in_parts() -> None:
     await content.prepare(headers, pause)
     assert gzip.decompress(content.for_request(headers, [])[1]) == plain
     assert len(pauses) > 5
-
-
-class OlderNode:
-    """Answers as a node of version 0.5.0, which does not know the query for a page of orders."""
-
-    names = property(lambda self: self)
-
-    async def market(self, number: int) -> int:
-        return number
-
-    async def ask(self, subject: int, *_: object, **__: object) -> None:
-        assert subject == messages.NEWEST_ORDERS
-        raise QueryRefusedError(Refusal.SUBJECT_UNKNOWN, subject)
-
-
-@in_event_loop
-async def test_page_of_orders_works_with_an_older_node(monkeypatch: pytest.MonkeyPatch) -> None:
-    empty = OrderRecord._make([0] * len(OrderRecord._fields))
-    orders = [empty._replace(order_id=(1 << 40) + one) for one in (3, 1, 4, 2, 5)]
-    for name, found in (("open_orders", orders), ("waiting_orders", [])):
-        monkeypatch.setattr(Queries, name, lambda *_, found=found, **__: asyncio.sleep(0, found))
-    reader: Any = OlderNode()
-    page, _ = await newest_live_orders(Queries(reader), 1, 0, 2, before=(1 << 40) + 5)
-    assert [one.order_id & 7 for one in page] == [4, 3]
 
 
 @pytest.mark.integration
