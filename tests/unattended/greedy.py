@@ -24,7 +24,7 @@ _CONNECTIONS: Final = 5
 _PINGS: Final = 500
 _PONG: Final = 0xA
 _MONEY: Final = 1_000 * 10**6
-_ORDER: Final = {"side": "buy", "outcome": "yes", "price": "0.01", "shares": "1"}
+_ORDER: Final = {"side": "buy", "outcome": "yes", "price": "0.01", "shares": "5"}
 
 _Work = Callable[[Connection], Awaitable[None]]
 

@@ -150,7 +150,7 @@ class Trader:
             return
         market = random.choice(offered)
         self._markets[market["id"]] = market
-        terms = {"side": "buy", "price": "0.99", "shares": "2", "time_in_force": "ioc"}
+        terms = {"side": "buy", "price": "0.99", "shares": "5", "time_in_force": "ioc"}
         placed = self._write("/v1/orders", market=market["id"], outcome=self._outcome, **terms)
         self._record.last_order_index = max(self._record.last_order_index, placed["log_index"])
         if shares := Decimal(placed["filled"]):

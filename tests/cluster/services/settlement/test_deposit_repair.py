@@ -119,7 +119,7 @@ def test_exchange_halts_by_itself_and_the_repair_leaves_every_balance_right(
         site, chain = exchange.site, exchange.site.chain
         exchange.terminal("config", "limit", "batch_seconds", "2")
         exchange.terminal("event", "create", "Weather", "--independent")
-        exchange.terminal("market", "create", "1", "Rain tomorrow", "--open")
+        exchange.terminal("market", "create", "1", "Rain tomorrow", "--closes=never", "--open")
         _open_account(exchange, "alice", 4)
         _open_account(exchange, "bob", 5)
         _trade_and_settle(exchange, "alice", "bob")
