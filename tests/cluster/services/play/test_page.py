@@ -138,10 +138,18 @@ def play(exchange: PlayExchange, *words: str) -> Any:
         return thread.submit(exchange.terminal, "play", *words).result()
 
 
+def admit(exchange: PlayExchange, *, everybody: bool) -> None:
+    """Choose who may join, and wait until the web process knows. The tests share one exchange."""
+    play(exchange, "set", "--everybody" if everybody else "--invitation-only")
+    visitor = exchange.visitor()
+    wait_until(lambda: (visitor("GET", "/v1/events").status == 200) == everybody)
+
+
 @pytest.mark.parametrize("theme", ["light", "dark"])
-def test_stranger_with_a_link_places_a_first_bet_in_at_most_five_taps(
+def test_stranger_with_a_link_places_a_first_bet_in_six_taps(
     exchange: PlayExchange, new_phone: NewPhone, theme: str
 ) -> None:
+    admit(exchange, everybody=False)
     phone = new_phone(color_scheme=theme)
     page = phone.page
 
@@ -149,7 +157,7 @@ def test_stranger_with_a_link_places_a_first_bet_in_at_most_five_taps(
     phone.check("questions")
     phone.bet_as_member()
 
-    assert phone.taps == 5
+    assert phone.taps == 6  # One more than on an open exchange, where the bet itself joins.
     assert len(phone.device.passkeys()) == 1
     phone.check("bet")
     for path, sign in (
@@ -169,7 +177,7 @@ def test_stranger_with_a_link_places_a_first_bet_in_at_most_five_taps(
 def test_device_without_passkey_secrets_keeps_a_key_and_says_so(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     phone = new_phone(has_prf=False)
     page = phone.page
 
@@ -191,7 +199,7 @@ def test_visitor_whose_login_has_ended_gets_no_second_account(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
     phone = new_phone()
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     phone.open_order()
     phone.first_bet()
     phone.context.clear_cookies()
@@ -208,6 +216,7 @@ def test_visitor_whose_login_has_ended_gets_no_second_account(
 def test_visitor_without_a_link_is_asked_for_a_code(
     exchange: PlayExchange, new_phone: NewPhone, theme: str, tmp_path: Path
 ) -> None:
+    admit(exchange, everybody=False)
     (code,) = play(exchange, "invite")["codes"]
     phone = new_phone(color_scheme=theme)
     field, alert = phone.page.get_by_label("Invitation code"), phone.page.locator("dialog .note")
@@ -235,7 +244,7 @@ def test_visitor_without_a_link_is_asked_for_a_code(
 def test_joining_asks_for_a_name_and_refuses_one_in_the_pages_language(
     exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     exchange.user()("PUT", "/v1/leaderboard/me", {"name": "Taken"})
     phone = new_phone()
     page, field = phone.page, phone.page.locator("#member-name")
@@ -258,7 +267,7 @@ def test_joining_asks_for_a_name_and_refuses_one_in_the_pages_language(
 
 
 def test_search_field_follows_back(exchange: PlayExchange, new_phone: NewPhone) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     phone = new_phone()
     page, field = phone.page, phone.page.get_by_label("Search events")
     page.goto("/")
@@ -281,7 +290,7 @@ def test_search_field_follows_back(exchange: PlayExchange, new_phone: NewPhone) 
 def test_visitor_who_refuses_the_passkey_can_join_without_one(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     phone = new_phone()
     phone.device.confirm(does=False)
     phone.open_order()
@@ -298,6 +307,7 @@ def test_visitor_who_refuses_the_passkey_can_join_without_one(
 def test_invitation_stays_in_the_address_until_its_visitor_has_joined(
     exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
 ) -> None:
+    admit(exchange, everybody=False)
     chat_app, browser = new_phone(), new_phone()
     chat_app.page.add_init_script("delete window.PublicKeyCredential")
     chat_app.page.goto(on_localhost(play(exchange, "invite")["links"][0]))
@@ -323,7 +333,7 @@ def test_passkey_that_answers_differently_when_it_is_used_loses_no_account(
       const changed = {{ getClientExtensionResults: () => ({{ prf: {later} }}) }};
       navigator.credentials.get = async (options) => Object.assign(await get(options), changed);
     }}""")
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     phone.open_order()
     phone.first_bet()
     first = phone.get("/v1/session")["account"]
@@ -339,7 +349,7 @@ def test_passkey_that_answers_differently_when_it_is_used_loses_no_account(
 def test_account_of_a_browser_moves_to_a_passkey_that_outlasts_cleared_data(
     exchange: PlayExchange, new_phone: NewPhone, tmp_path: Path
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     old, new = new_phone(), new_phone()
     old.open_order()
     old.first_bet("Sign up without a passkey")
@@ -373,7 +383,7 @@ def test_account_of_a_browser_moves_to_a_passkey_that_outlasts_cleared_data(
 def test_member_who_has_joined_twice_replaces_the_browsers_key(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     first, phone = exchange.user(), new_phone()
     phone.page.goto(first("POST", "/v1/play/links").json["path"])
     phone.tap("Join")
@@ -390,7 +400,7 @@ def test_member_who_has_joined_twice_replaces_the_browsers_key(
 def test_leaderboard_shows_the_season_that_runs_and_offers_the_others(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
-    play(exchange, "set", "--everybody")
+    admit(exchange, everybody=True)
     alice, phone = exchange.user(), new_phone()
     alice("PUT", "/v1/leaderboard/me", {"name": "Alice"})
     play(exchange, "season", "Spring")
