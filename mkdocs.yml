@@ -8,7 +8,8 @@ exclude_docs: |
 not_in_nav: |
   /adr/0*.md
   /repository/
-  # Reached from sdk.md and rest-api.md.
+  # Reached from metrics.md, sdk.md and rest-api.md.
+  /reference/metrics-*.md
   /reference/sdk-*.md
   /reference/rest-api-*.md
 

@@ -65,6 +65,7 @@ _SIZES = {
     "evidence": EVIDENCE_SIZE,
     "fee_owner": ADDRESS_SIZE,
     "owner": ADDRESS_SIZE,
+    "text_hash": RULES_HASH_SIZE,
     "public_key": PUBLIC_KEY_SIZE,
     "rules_hash": RULES_HASH_SIZE,
     "signature": CHAIN_SIGNATURE_SIZE,
@@ -87,7 +88,7 @@ _WIDE = frozenset(
         *("after", "cap", "chain_id", "client_order_id", "cursor", "exposure", "final", "index"),
         *("log_index", "lots", "micro_usdc", "min_lots", "min_value", "new_client_order_id"),
         *("order_id", "order_lots", "order_value", "position_lots", "posted", "replaces", "safe"),
-        *("sequence", "spend", "value", "withdrawal"),
+        *("sequence", "spend", "value", "withdrawal", "collateral", "maker_budget", "liquidity"),
         *(
             "amount",
             "nonce",

@@ -178,6 +178,21 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "the resolution is or was disputed; an operator decides, or resolvers if only they disputed"
     ),
     Code.RESOLUTION_NOT_DISPUTED: "only a disputed proposal can be decided",
+    Code.LEFT_TO_OPERATORS: (
+        "only operators may do that: staff have not listed this event, or an operator or a stopper "
+        "has halted, paused, disputed or decided it"
+    ),
+    Code.STAFF_LIMIT_EXCEEDED: (
+        "staff would decide more collateral in 24 hours than the operators allow; operators can "
+        "give this result, or raise the limit"
+    ),
+    Code.MAKER_BUDGET_EXCEEDED: (
+        "staff would give the maker more liquidity in 24 hours than the operators allow"
+    ),
+    Code.MAKER_TERMS_INVALID: (
+        "the maker's price or liquidity is out of range, or the market has other ones already"
+    ),
+    Code.NOTE_INVALID: "the note is empty or was added before, or the event has 32 notes",
     Code.EVENT_CHANGED: (
         "a market of the event was added or settled since the command was written; nothing was "
         "changed, so write it again"

@@ -10,7 +10,13 @@ from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.formats.records import TIMES
 from quorumbook.client.market_rules import key_number
 from quorumbook.client.previews import Preview, parse_preview
-from quorumbook.client.record_types import key_records, life_records, owner_records, records
+from quorumbook.client.record_types import (
+    key_records,
+    life_records,
+    owner_records,
+    records,
+    staff_records,
+)
 from quorumbook.client.record_types.key_records import KeyRecord, parse_keys
 from quorumbook.client.record_types.member_records import MemberRecord, parse_members
 from quorumbook.client.record_types.parlay_records import (
@@ -31,6 +37,7 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain import since
+from quorumbook.node.domain.records import MAKER_SIZE
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.terms import Intent, PauseScope, Scope, SelfTrade, TimeInForce
 from quorumbook.node.domain.withdrawal_terms import FIRST_RULES
@@ -355,17 +362,19 @@ class Queries:
         return records.parse_events(found)
 
     async def event_by_key(
-        self, key: str, *, linearizable: bool = True
+        self, key: str, *, of_staff: bool = False, linearizable: bool = True
     ) -> records.EventRecord | None:
-        """Return the event that was created with a key, or None."""
-        found = await self._one(messages.EVENT_BY_KEY, 0, key_number(key), linearizable)
+        """Return the event that was created with a key, or None. Staff have keys of their own."""
+        stored = -key_number(key) if of_staff else key_number(key)
+        found = await self._one(messages.EVENT_BY_KEY, 0, stored, linearizable)
         return records.parse_events(found)[0] if found else None
 
     async def market_by_key(
-        self, key: str, *, linearizable: bool = True
+        self, key: str, *, of_staff: bool = False, linearizable: bool = True
     ) -> records.MarketRecord | None:
-        """Return the market that was created with a key, or None."""
-        found = await self._one(messages.MARKET_BY_KEY, 0, key_number(key), linearizable)
+        """Return the market that was created with a key, or None. Staff have keys of their own."""
+        stored = -key_number(key) if of_staff else key_number(key)
+        found = await self._one(messages.MARKET_BY_KEY, 0, stored, linearizable)
         return records.parse_markets(found)[0] if found else None
 
     async def market_terms(
@@ -530,6 +539,83 @@ class Queries:
             return key_records.parse_votes(answer.records)
         answer = await self._reader.ask_all(messages.VOTES, 1, linearizable=linearizable)
         return list(map(key_records.VoteRecord._make, key_records.parse_long_votes(answer.records)))
+
+    # Market staff, notes on rules, and the exchange's maker. Before rules 9, all lists are empty.
+
+    async def staff_limits(self, *, linearizable: bool = True) -> staff_records.StaffLimitsRecord:
+        """Return what staff may do in 24 hours, and what they have used. Traders cannot ask."""
+        answer = await self._reader.ask(messages.STAFF_LIMITS, linearizable=linearizable)
+        return staff_records.parse_staff_limits(answer.records)
+
+    async def staff_members(
+        self, *, linearizable: bool = True
+    ) -> list[staff_records.StaffMemberRecord]:
+        """Return everybody who was ever appointed as staff. Traders cannot ask."""
+        found = await self._of_rules_9(messages.STAFF_MEMBERS, 0, 0, linearizable)
+        return staff_records.parse_staff_members(found)
+
+    async def staff_votes(self, *, linearizable: bool = True) -> list[key_records.VoteRecord]:
+        """Return the waiting votes about events of staff. Traders cannot ask."""
+        found = await self._of_rules_9(messages.STAFF_VOTES, 0, 0, linearizable)
+        return list(map(key_records.VoteRecord._make, key_records.parse_long_votes(found)))
+
+    async def staff_acts(
+        self, limit: int = 0, *, linearizable: bool = True
+    ) -> list[staff_records.StaffActRecord]:
+        """Return the last things that staff have done, the oldest first. Traders cannot ask."""
+        found = await self._of_rules_9(messages.STAFF_ACTS, 0, limit, linearizable)
+        return staff_records.parse_staff_acts(found)
+
+    async def staff_markets(
+        self, event: EventId = 0, *, linearizable: bool = True
+    ) -> list[staff_records.StaffMarketRecord]:
+        """Return who has halted and decided the markets of staff. Traders cannot ask."""
+        event = await self._reader.names.event(event)
+        found = await self._of_rules_9(messages.STAFF_MARKETS, event, 0, linearizable)
+        return staff_records.parse_staff_markets(found)
+
+    async def staff_events(self, *, linearizable: bool = True) -> set[int]:
+        """Return the events that staff have listed, without archived ones. No feed decides them."""
+        found = await self._of_rules_9(messages.STAFF_EVENTS, 0, 0, linearizable)
+        return {record.event for record in staff_records.parse_staff_events(found)}
+
+    async def maker(self, *, linearizable: bool = True) -> staff_records.MakerRecord:
+        """Return the exchange's own market maker. Its address is zeros until operators name it."""
+        found = await self._of_rules_9(messages.MAKER, 0, 0, linearizable)
+        return staff_records.parse_maker(found or bytes(MAKER_SIZE))
+
+    async def fundings(
+        self, event: EventId = 0, *, linearizable: bool = True
+    ) -> list[staff_records.FundingRecord]:
+        """Return that maker's terms and pauses, in the markets of an event or in all."""
+        event = await self._reader.names.event(event)
+        found = await self._of_rules_9(messages.FUNDINGS, event, 0, linearizable)
+        return staff_records.parse_fundings(found)
+
+    async def notes(
+        self, event: EventId = 0, *, after: int = 0, linearizable: bool = True
+    ) -> list[staff_records.NoteRecord]:
+        """Return the notes on the rules of an event, or of all, with numbers above `after`."""
+        event = await self._reader.names.event(event)
+        found = await self._of_rules_9(messages.NOTES, event, after, linearizable)
+        return staff_records.parse_notes(found)
+
+    async def _of_rules_9(
+        self,
+        subject: int,
+        number: int,
+        identifier: int,
+        linearizable: bool,  # noqa: FBT001
+    ) -> bytes:
+        try:
+            answer = await self._reader.ask_all(
+                subject, number, identifier, linearizable=linearizable
+            )
+        except QueryRefusedError as error:
+            if error.reason == refusals.SUBJECT_UNKNOWN:  # A node that is not upgraded yet.
+                return b""
+            raise
+        return answer.records
 
     async def withdrawals(
         self, account: int | None = None, *, linearizable: bool = True

@@ -82,6 +82,8 @@ class SyncWebClient(LoopThread):
     past_orders = _blocking(WebClient.past_orders)
     fills = _blocking(WebClient.fills)
     activity = _blocking(WebClient.activity)
+    profit = _blocking(WebClient.profit)
+    statement = _blocking(WebClient.statement)
     place = _blocking(WebClient.place)
     quote = _blocking(WebClient.quote)
     amend = _blocking(WebClient.amend)

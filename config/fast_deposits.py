@@ -13,10 +13,13 @@ _CHAINS: Final = frozenset({42_161, 421_614, 1_337, 31_337})
 """Arbitrum One, where no depositor can remove a block, and chains whose money has no value."""
 
 
-def obstacle(chain_id: int, providers: int) -> str:
-    """Return why deposits cannot be fast with so many compared providers; "" if they can."""
+def require_possible(chain_id: int, providers: int) -> None:
+    """Raise ValueError unless deposits can be fast with so many compared providers."""
     if chain_id not in _CHAINS:
-        return f"fast deposits are only for Arbitrum One and test chains, not for chain {chain_id}"
+        raise ValueError(
+            f"fast deposits are only for Arbitrum One and test chains, not for chain {chain_id}"
+        )
     if providers <= 1:
-        return "fast deposits need two or three providers that must agree, each of another company"
-    return ""
+        raise ValueError(
+            "fast deposits need two or three providers that must agree, each of another company"
+        )

@@ -32,7 +32,7 @@ ANSWERED: Final = {
     "unused-return": 4,
     "unused-state": 9,
 }
-"""How often each kind is found, and answered in docs/auditors/vault-tests.md."""
+"""How often each kind is found, and answered in docs/auditors/audit.md."""
 
 
 def analyse() -> tuple[Counter[str], str]:

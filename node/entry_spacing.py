@@ -4,6 +4,9 @@ A command that waits for the commit of the entry in flight loses half a round tr
 Without any wait, all entries that may be in flight would leave together, and the next command
 would wait as long. So several entries leave within one commit, as far as the event loop has time
 for them. Only the moment of a proposal depends on this module.
+
+The distance comes from round trips, and not from commits: load and slow disks make those long
+between near nodes too.
 """
 
 from collections import deque

@@ -1,4 +1,8 @@
-"""Notices that a node does no work: it replays, its disk hangs, or trading stands still."""
+"""Notices that a node does no work: it replays, its disk hangs, or trading stands still.
+
+Liveness stays separate: /livez and the watchdog only ask whether the event loop runs. So a fault
+that all nodes share causes no restarts.
+"""
 
 import asyncio
 from collections.abc import Callable

@@ -192,7 +192,7 @@ def event_close(frames: CommandFrames, random: Random, known: Knowledge) -> None
 
 
 def event_propose(frames: CommandFrames, random: Random, known: Knowledge) -> None:
-    """Void the event with outcomes, which fits only if they are closed and none is settled."""
+    """Void the event with outcomes, which fits only if none is settled."""
     del random
     last = known.markets + OUTCOMES
     frames.event_propose(OUTCOMES_EVENT, last, OUTCOMES, 1, EVIDENCE, winner_bits([]))

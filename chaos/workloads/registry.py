@@ -15,6 +15,7 @@ from quorumbook.chaos.workloads import (
     orders,
     parlays,
     takers,
+    tournaments,
     vaults,
 )
 from quorumbook.chaos.workloads.knowledge import Knowledge
@@ -223,6 +224,8 @@ BOOKMAKER: Final = (
     Workload(commands.MARKET_CLOSE, 4, parlays.end_match),
     Workload(commands.EVENT_CLOSE, 1, lifecycle.event_close),
     Workload(commands.EVENT_PROPOSE, 1, lifecycle.event_propose),
+    Workload(commands.MARKETS_PROPOSE, 1, tournaments.run_tournament),
+    Workload(commands.STAFF_APPOINT, 1, tournaments.appoint),
     Workload(commands.PARLAY_PLACE, 10, parlays.place),
     Workload(commands.PARLAY_CASH_OUT, 3, parlays.cash_out),
     Workload(commands.PARLAY_ACCEPT, 14, parlays.accept),
@@ -257,6 +260,7 @@ EVERY: Final = frozenset(
     CommandType(kind).name
     for kind in (
         *(one.kind for one in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)),
+        *tournaments.ACCOMPANYING,
         commands.RULES_SET,
     )
     if kind not in {commands.PROTECT, commands.ATTEST_WITH_TERMS}

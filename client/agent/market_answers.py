@@ -88,6 +88,7 @@ def condition(market: Market | Json, pauses: list[Json]) -> Json:
         state="halted" if halt else market.state,
         halt=halt,
         rules_changed=market.rules_changed or None,
+        notes_on_rules=[note.text for note in market.notes or ()] or None,
         opens=utc(market.opens_at) if market.state in {"created", "auction"} else None,
         closes=utc(market.closes_at),
         match_starts=utc(market.starts_at),
@@ -156,6 +157,8 @@ def short_event(event: Event | Json, markets: Sequence[Market | Json], pauses: l
         exactly_one_market_wins=event.kind != "independent" or None,
         closes=utc(event.closes_at),
         markets=[short_market(one, pauses) for one in markets],
+        # `list_markets` shows a match's spread, total and maps under this number.
+        event_with_spread_and_total=event.lines[0].event if event.lines else None,
         more_markets=len(event.markets) - len(markets) or None,
     )
 

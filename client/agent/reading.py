@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Annotated, Final, Literal
 
 from mcp.server.mcpserver.exceptions import ToolError
@@ -41,6 +42,7 @@ Market = Annotated[int, Field(ge=1, description="The number of a market")]
 AnyMarket = Annotated[int, Field(ge=0, description="The number of a market, or 0 for all")]
 Cursor = Annotated[str, Field(description="The `next_cursor` of the last answer")]
 Count = Annotated[int, Field(ge=1, le=100, description="How many at most")]
+Moment = Annotated[str, Field(description="A time such as 2027-01-31T00:00:00Z, or empty")]
 Interval = Literal["1m", "5m", "15m", "1h", "6h", "1d"]
 
 
@@ -156,21 +158,28 @@ class ReadingTools:
         )
 
     async def list_fills(
-        self, market: AnyMarket = 0, limit: Count = 20, cursor: Cursor = ""
+        self,
+        market: AnyMarket = 0,
+        limit: Count = 20,
+        cursor: Cursor = "",
+        since: Moment = "",
+        until: Moment = "",
     ) -> str:
         """List your trades, and the payouts of resolved markets, the newest first.
 
         For older payouts, name their market.
         """
-        client = self._exchange.client
-        found = await client.fills(market or None, limit=limit, cursor=cursor)
+        client, first, end = self._exchange.client, _time("since", since), _time("until", until)
+        found = await client.fills(
+            market or None, since=first, until=end, limit=limit, cursor=cursor
+        )
         markets = await client.markets_by_number(one.market for one in found)
         fills = [
             _order_terms(one, markets)
             | {"shares": one.shares, "fee_usdc": one.fee, "time": utc(one.time)}
             for one in found
         ]
-        payouts = {} if cursor else await self._payouts(market, limit)
+        payouts = {} if cursor else await self._payouts(market, limit, first, end)
         notice = UNTRUSTED_NOTICE if fills or "payouts" in payouts else None
         return page("fills", fills, found.next_cursor, notice=notice, **payouts)
 
@@ -220,15 +229,29 @@ class ReadingTools:
         figures[to_win] = portfolio.to_win
         return answer(free_usdc=found.cash, in_orders_usdc=found.locked, **figures)
 
+    async def get_profit(self, since: Moment = "") -> str:
+        """Get your realized profit after fees, since a time or of all time.
+
+        get_balance also counts the gain on what you still hold.
+        """
+        first = _time("since", since)
+        profit = await self._exchange.client.profit(since=first)
+        before = profit.data[0].realized if first and profit.data else 0
+        return answer(realized_usdc=profit.realized - before, since=utc(first))
+
     async def get_budget(self) -> str:
         """Get what remains of your budget, your other limits, and whether the money is real."""
         return await self._exchange.describe(await self._exchange.budget())
 
-    async def _payouts(self, market: int, limit: int) -> Json:
+    async def _payouts(
+        self, market: int, limit: int, since: datetime | None = None, until: datetime | None = None
+    ) -> Json:
         """Return the fields about the newest payouts. A list must not wait for the history."""
         client = self._exchange.hasty_client
         try:
-            found = await client.activity(market or None, kind="redeem", limit=limit, cursor="")
+            found = await client.activity(
+                market or None, kind="redeem", since=since, until=until, limit=limit, cursor=""
+            )
             markets = await client.markets_by_number(one.market for one in found if one.market)
         except ApiError as error:
             return {"payouts_unknown": f"They cannot be read now: {error.code}."}
@@ -244,6 +267,15 @@ class ReadingTools:
             for one in found
         ]
         return present(payouts=payouts or None, more_payouts=bool(found.next_cursor) or None)
+
+
+def _time(name: str, text: str) -> datetime | None:
+    """Return the time that a model has written; in UTC if it names no zone. Raises ToolError."""
+    try:
+        time = datetime.fromisoformat(text) if text else None
+    except ValueError:
+        raise ToolError(f"Write `{name}` like 2027-01-31T00:00:00Z, or leave it out.") from None
+    return time and time.replace(tzinfo=time.tzinfo or UTC)
 
 
 async def _without_own_prices(api: WebApi, markets: list[answers.Market]) -> list[answers.Market]:

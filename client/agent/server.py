@@ -51,6 +51,7 @@ class AgentServer(MCPServer[None]):
             reading.list_fills,
             reading.list_positions,
             reading.get_balance,
+            reading.get_profit,
             reading.list_orders,
             reading.get_budget,
             trading.prepare_order,

@@ -1,4 +1,4 @@
-"""Commands that only an operator's key may send."""
+"""Commands of operators. Staff and other narrow roles may send some of them."""
 
 from __future__ import annotations
 
@@ -19,7 +19,13 @@ from quorumbook.client.units import (
     price_units,
 )
 from quorumbook.node.domain import commands
-from quorumbook.node.domain.event_results import WINNERS_SIZE, winner_bits
+from quorumbook.node.domain.event_results import (
+    LISTED_SIZE,
+    WINNERS_SIZE,
+    WITHDRAWN_SIZE,
+    market_list,
+    winner_bits,
+)
 from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
 from quorumbook.node.domain.terms import (
     AccountMode,
@@ -54,6 +60,16 @@ class TradingLimits(NamedTuple):
     order_lots: int = 0
     order_value: int = 0
     position_lots: int = 0
+
+
+def _market_field(name: str, markets: Iterable[int], size: int) -> bytes:
+    """Return a list of markets as MARKETS_PROPOSE has it. Raises ArgumentError."""
+    numbers, most = list(markets), size // 4
+    for market in numbers:
+        _MARKET.check(f"one of {name}", market)
+    if len(set(numbers)) > most:
+        raise ArgumentError(name, numbers, f"at most {most} markets")
+    return market_list(list(set(numbers)), size)
 
 
 @checked
@@ -239,7 +255,7 @@ class Administration:
         winners: Iterable[int] | None,
         evidence: bytes,
     ) -> Reply:
-        """Propose YES for `winners` and NO for the other markets of an event. It needs rules 9.
+        """Close an event, and propose YES for `winners` and NO for the others. It needs rules 9.
 
         `unsettled` are the numbers of all its markets without a final price; it is rejected if they
         have changed. It replaces every proposal and decides every dispute, or changes nothing.
@@ -257,6 +273,77 @@ class Administration:
         bits = winner_bits([markets.index(market) for market in chosen])
         fields = (event, markets[-1], len(markets), int(winners is None), evidence, bits)
         return await self._sender.execute(lambda f: f.event_propose(*fields))
+
+    async def propose_markets(
+        self,
+        event: EventId,
+        markets: Iterable[int],
+        price: Price,
+        evidence: bytes,
+        withdrawn: Iterable[int] = (),
+    ) -> Reply:
+        """Propose one price for up to 40 markets of an event, whose others go on. It needs rules 9.
+
+        In an exclusive event, the price is 0, and the outcomes are eliminated. Up to 12 outcomes
+        that are `withdrawn` lose an elimination that is not final, and trade again.
+        """
+        event = await self._sender.names.event(event)
+        listed = _market_field("markets", markets, LISTED_SIZE)
+        taken_back = _market_field("withdrawn", withdrawn, WITHDRAWN_SIZE)
+        fields = (event, price_units(price), evidence, listed, taken_back)
+        return await self._sender.execute(lambda f: f.markets_propose(*fields))
+
+    async def clarify_event(self, event: EventId, text_hash: bytes, market: MarketId = 0) -> Reply:
+        """Add a note to the rules of an event, or of one of its markets. It needs rules 9.
+
+        The markets are halted and lose their orders. `text_hash` is `rules_hash` of the note.
+        """
+        event = await self._sender.names.event(event)
+        market = await self._sender.names.market(market)
+        return await self._sender.execute(lambda f: f.event_clarify(event, market, text_hash))
+
+    async def reopen_event(self, event: EventId) -> Reply:
+        """Open all halted markets of an event that have no proposed result. It needs rules 9."""
+        event = await self._sender.names.event(event)
+        return await self._sender.execute(lambda f: f.event_reopen(event))
+
+    async def set_event_times(
+        self, event: EventId, last_market: int, *, closes_at_ns: int, starts_at_ns: int = 0
+    ) -> Reply:
+        """Move the close and the game's start of all markets of an event. It needs rules 9."""
+        event = await self._sender.names.event(event)
+        fields = (event, last_market, closes_at_ns, starts_at_ns)
+        return await self._sender.execute(lambda f: f.event_times(*fields))
+
+    async def add_outcome(self, market: MarketId, name: str) -> Reply:
+        """Name a placeholder of an augmented event and open it, in one step. It needs rules 9."""
+        market = await self._sender.names.market(market)
+        return await self._sender.execute(lambda f: f.outcome_add(market, name))
+
+    async def appoint_staff(self, public_key: bytes, name: str) -> Reply:
+        """Give a person's key the role of staff; `result` is its number. It needs rules 9."""
+        return await self._sender.execute(lambda f: f.staff_appoint(public_key, name))
+
+    async def set_staff_limits(self, *, collateral: Money, maker_budget: Money) -> Reply:
+        """Set the collateral that staff may decide in 24 hours, and their budget for makers."""
+        limits = (money_units(collateral, "collateral"), money_units(maker_budget, "maker_budget"))
+        return await self._sender.execute(lambda f: f.staff_limits_set(*limits))
+
+    async def set_maker(self, address: bytes) -> Reply:
+        """Name the wallet of the exchange's own market maker. It needs rules 9."""
+        return await self._sender.execute(lambda f: f.maker_set(address))
+
+    async def fund_maker(self, market: MarketId, price: Price, liquidity: Money) -> Reply:
+        """Set once where that maker starts in a market, and the most that it may lose there."""
+        market = await self._sender.names.market(market)
+        terms = (price_units(price), money_units(liquidity, "liquidity"))
+        return await self._sender.execute(lambda f: f.maker_fund(market, *terms))
+
+    async def pause_maker(self, event: EventId, market: MarketId = 0, *, paused: bool) -> Reply:
+        """Take that maker out of an event or one of its markets, or let it quote there again."""
+        event = await self._sender.names.event(event)
+        market = await self._sender.names.market(market)
+        return await self._sender.execute(lambda f: f.maker_pause(event, market, int(bool(paused))))
 
     async def decide_resolution(self, market: MarketId, price: Price, evidence: bytes) -> Reply:
         """Decide a disputed resolution. It is final after the rest of the challenge window.

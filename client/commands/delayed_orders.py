@@ -93,9 +93,9 @@ class DelayedOrders:
         return await self._final_reply(reply, order) if wait and reply.is_waiting else reply
 
     async def place_many(
-        self, sender: CommandSender, orders: list[OrderTerms | ClientError]
+        self, sender: CommandSender, orders: list[OrderTerms | ClientError], *, wait: bool
     ) -> list[Reply | ClientError]:
-        """Place orders, and wait for all their delays at the same time."""
+        """Place orders, and if `wait` is set, wait for all their delays at the same time."""
         had_flag = self.may_wait
         outcomes = await sender.execute_many(writes_of(orders, may_wait=had_flag))
         again = [
@@ -105,6 +105,8 @@ class DelayedOrders:
             writes = writes_of((orders[at] for at in again), may_wait=not had_flag)
             for at, outcome in zip(again, await sender.execute_many(writes), strict=True):
                 outcomes[at] = outcome
+        if not wait:
+            return outcomes
         waiting = {
             at: self._final_reply(reply, order)
             for at, (reply, order) in enumerate(zip(outcomes, orders, strict=True))

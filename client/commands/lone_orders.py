@@ -3,6 +3,9 @@
 Such a program sleeps between orders, so every call finds the processor's caches cold. This path
 changes the resend queue and the waiters itself, as the ordinary one would in a dozen calls. It
 handles only the usual case. In any other it changes nothing, and the ordinary path takes over.
+
+So a change to the resend queue or the waiters must be made here too.
+tests/client/test_lone_orders.py compares both paths.
 """
 
 from __future__ import annotations

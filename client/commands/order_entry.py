@@ -187,13 +187,13 @@ class OrderEntry:
         return await self.delayed.result_of(reply, self.sender.owner(account), 0)
 
     async def place_many(
-        self, orders: Iterable[NewOrder], *, account: int | None = None
+        self, orders: Iterable[NewOrder], *, account: int | None = None, wait: bool = True
     ) -> list[Reply | ClientError]:
         """Place several orders; return the reply or the error of each, in order.
 
         They are sent together and executed in order. A rejected order does not stop the others. As
         many as the session's window are sent at a time. Orders that wait for a taker delay are
-        awaited as in `place`, and later ones can overtake them.
+        awaited as in `place`, unless `wait` is false, and later ones can overtake them.
         """
         owner = self.sender.owner(account)
         rows = list(orders)
@@ -204,7 +204,7 @@ class OrderEntry:
         checked_orders = [terms_of(owner, one, self._name) for one in rows]
         if self.delayed is None:
             return await self.sender.execute_many(writes_of(checked_orders, may_wait=False))
-        return await self.delayed.place_many(self.sender, checked_orders)
+        return await self.delayed.place_many(self.sender, checked_orders, wait=wait)
 
     async def quote(
         self,

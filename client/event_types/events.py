@@ -44,6 +44,7 @@ Event = (
     | private_events.ParlayDeclined
     | private_events.HouseChanged
     | private_events.RateChanged
+    | private_events.OutcomesLeftOut
     | public_events.Fill
     | public_events.DepthChanged
     | public_events.MarketStateChanged
@@ -64,6 +65,7 @@ Event = (
     | public_events.MarketTermsSet
     | public_events.MarketArchived
     | public_events.TakerDelaySet
+    | public_events.Clarified
     | venue_events.AccountOpened
     | venue_events.EventCreated
     | venue_events.KeyGranted
@@ -119,6 +121,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.PARLAY_DECLINED: (private_events.ParlayDeclined, formats.PARLAY_DECLINED),
     layout.HOUSE_CHANGED: (private_events.HouseChanged, formats.HOUSE_CHANGED),
     layout.RATE_CHANGED: (private_events.RateChanged, formats.RATE_CHANGED),
+    layout.OUTCOMES_LEFT_OUT: (private_events.OutcomesLeftOut, formats.OUTCOMES_LEFT_OUT),
     layout.FILL: (public_events.Fill, formats.FILL),
     layout.DEPTH: (public_events.DepthChanged, formats.DEPTH),
     layout.MARKET_STATE: (public_events.MarketStateChanged, formats.MARKET_STATE),
@@ -139,6 +142,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.MARKET_TERMS_SET: (public_events.MarketTermsSet, formats.MARKET_TERMS_SET),
     layout.MARKET_ARCHIVED: (public_events.MarketArchived, formats.MARKET_ARCHIVED),
     layout.TAKER_DELAY_CHANGED: (public_events.TakerDelaySet, formats.TAKER_DELAY_CHANGED),
+    layout.CLARIFIED: (public_events.Clarified, formats.CLARIFIED),
     layout.ACCOUNT_OPENED: (venue_events.AccountOpened, formats.ACCOUNT_OPENED),
     layout.EVENT_CREATED: (venue_events.EventCreated, formats.EVENT_CREATED),
     layout.KEY_GRANTED: (venue_events.KeyGranted, formats.KEY_GRANTED),

@@ -74,6 +74,8 @@ class OrderFilled(NamedTuple):
     """Fee for this fill."""
     intent: int
     """A value of `Intent`."""
+    limit: int
+    """The order's limit, in the terms of its intent; 0 before rules 9."""
     liquidity: int
     """A value of `Liquidity`: both orders rested, and met in an auction."""
 
@@ -279,6 +281,16 @@ class OutcomesMerged(NamedTuple):
     """Lots of each outcome."""
     cash_free: int
     """Free cash afterwards."""
+
+
+class OutcomesLeftOut(NamedTuple):
+    """The next event converts or merges shares, but not those of these eliminated outcomes."""
+
+    header: Header
+    event: int
+    """Number of the event."""
+    outcomes: bytes
+    """One bit for each outcome that is settled at 0, as in CONVERTED."""
 
 
 class Transferred(NamedTuple):

@@ -316,3 +316,13 @@ class TakerDelaySet(NamedTuple):
     header: Header
     delay_ns: int
     """0 for none."""
+
+
+class Clarified(NamedTuple):
+    """The rules of the market or of its event have a new note. The event's time is its date."""
+
+    header: Header
+    about: int
+    """The market that the note is about, or 0 for the whole event."""
+    text_hash: bytes
+    """As in EVENT_CLARIFY."""

@@ -40,12 +40,12 @@ def saved_levels(transaction: Transaction, market: int, log_index: int, ordinal:
     return unpack_levels(row[0]) if row else {}
 
 
-def apply_depth(levels: Levels, frames: bytes, last_index: int) -> bool:
-    """Apply events of one market up to a log index; return whether there were later ones."""
+def apply_depth(levels: Levels, frames: bytes, last: tuple[int, int]) -> bool:
+    """Apply events of one market up to a position; return whether there were later ones."""
     offset = 0
     while offset < len(frames):
-        length, kind, log_index, _ = _HEAD.unpack_from(frames, offset)
-        if log_index > last_index:
+        length, kind, log_index, ordinal = _HEAD.unpack_from(frames, offset)
+        if (log_index, ordinal) > last:
             return True
         if kind == DEPTH:
             price, side, lots = _DEPTH.unpack_from(frames, offset)
@@ -57,18 +57,20 @@ def apply_depth(levels: Levels, frames: bytes, last_index: int) -> bool:
     return False
 
 
-def levels_at(transaction: Transaction, market: int, log_index: int) -> Levels:
-    """Return the depth of a market after a log entry."""
+def levels_at(
+    transaction: Transaction, market: int, log_index: int, ordinal: int = WHOLE_ENTRY
+) -> Levels:
+    """Return the depth of a market after a log entry, or after one of its events."""
     saved = transaction.row(
-        "SELECT log_index, ordinal FROM history_books WHERE market = ? AND log_index <= ? "
-        "ORDER BY log_index DESC, ordinal DESC LIMIT 1",
-        (ALL_MARKETS, log_index),
+        "SELECT log_index, ordinal FROM history_books WHERE market = ? "
+        "AND (log_index, ordinal) <= (?, ?) ORDER BY log_index DESC, ordinal DESC LIMIT 1",
+        (ALL_MARKETS, log_index, ordinal),
     )
     position = saved or (0, WHOLE_ENTRY)
     levels = saved_levels(transaction, market, *position)
     for frames in frames_after(transaction, MARKET_DATA, *position):
         own = select_events(frames, MARKET_DATA, market, 0)
-        if apply_depth(levels, own, log_index) or _first_index(frames) > log_index:
+        if apply_depth(levels, own, (log_index, ordinal)) or _first_index(frames) > log_index:
             break
     return levels
 

@@ -13,6 +13,7 @@ from quorumbook.client.errors import ClientError
 
 POSTGRESQL: Final = ("postgresql://", "postgres://")
 IDLE_CONNECTIONS_MAX: Final = 16
+_VALUES_MOST: Final = 400
 CLAIM_SECONDS: Final = 15.0
 """After so long without a sign of life, another process can have a claim."""
 _VERSIONS: Final = (
@@ -97,7 +98,10 @@ class Transaction(ABC):
 
     @abstractmethod
     def insert(self, table: str, columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
-        """Insert many rows in the fastest way that the database has."""
+        """Insert many rows in the fastest way that the database has, in any order.
+
+        Every column that gets integers must be a BIGINT.
+        """
 
     @abstractmethod
     def upsert(
@@ -169,9 +173,26 @@ class Transaction(ABC):
     def has_table(self, name: str) -> bool:
         """Return whether a table exists."""
 
+    def may_read(self, name: str) -> bool:
+        """Return whether a table exists, and this user may read it."""
+        return self.has_table(name)
+
     def storable(self, text: str) -> str:
         """Return a text with escapes in place of the characters that the database cannot store."""
         return text
+
+    def rows_for_each(self, selected: str, values: Sequence[Sequence[int]]) -> list[Row]:
+        """Return `selected` for each of some rows of integers, in any order.
+
+        `selected` calls the values of a row `v.column1`, `v.column2` and so on.
+        """
+        found: list[Row] = []
+        for begin in range(0, len(values), _VALUES_MOST):
+            some = values[begin : begin + _VALUES_MOST]
+            places = ", ".join([f"({', '.join('?' * len(some[0]))})"] * len(some))
+            statement = f"SELECT {selected} FROM (VALUES {places}) AS v"  # noqa: S608 - only placeholders
+            found += self.rows(statement, [value for row in some for value in row])
+        return found
 
     def row(self, statement: str, parameters: Sequence[object] = ()) -> Row | None:
         """Return the first row of a query, or None."""
@@ -186,7 +207,8 @@ def on_conflict(
     assignments = [
         f"{name} = {given.get(name, f'excluded.{name}')}" for name in columns if name not in key
     ]
-    return f"ON CONFLICT ({', '.join(key)}) DO UPDATE SET {', '.join(assignments)}"
+    action = f"UPDATE SET {', '.join(assignments)}" if assignments else "NOTHING"
+    return f"ON CONFLICT ({', '.join(key)}) DO {action}"
 
 
 Migration = Callable[[Transaction], None]

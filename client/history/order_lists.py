@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from quorumbook.client.history.activity import ORDERS_A_BLOCK, has_activity
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS, opened_ns
@@ -24,7 +25,7 @@ _TABLE: Final = "history_orders"
 _FEW: Final = 500
 """So many orders of an account are read sooner than the open orders of all accounts."""
 _OF_ANY_ACCOUNT: Final = f"""
-    SELECT o.* FROM history_accounts a, LATERAL (SELECT {", ".join(PastOrder._fields)}
+    SELECT o.* FROM ({{}}) a, LATERAL (SELECT {", ".join(PastOrder._fields)}
     FROM ONLY history_orders WHERE account = a.account AND order_id = ? LIMIT 1) o LIMIT 1"""  # noqa: S608
 """With IN, PostgreSQL 18 skips through the whole index, and reads more of a longer one."""
 
@@ -89,19 +90,29 @@ def _open_orders(transaction: Transaction, account: int) -> Where:
 def read_order(transaction: Transaction, account: int | None, order_id: int) -> PastOrder | None:
     """Return an order of an account, or (None) of any. It looks at this server first."""
     transaction.use_indexes()
-    whose, values = "account = ?", [account, order_id]
+    if order_id >= 1 << 63:
+        return None
+    whose, values, accounts = "account = ?", [account, order_id], ""
     if account is None:
-        whose, values = "account IN (SELECT account FROM history_accounts)", [order_id]
+        accounts, block = _accounts_that_may_own(transaction, order_id)
+        whose, values = f"account IN ({accounts})", [*block, order_id]
     query = f"SELECT {', '.join(PastOrder._fields)} FROM {{}} WHERE {whose} AND order_id = ?"  # noqa: S608
     local = query.format(local_orders(transaction))
     may_join = account is None and transaction.kind == "postgresql"
     if may_join and not transaction.has_table("pg_dist_partition"):  # Citus cannot plan it.
-        local = _OF_ANY_ACCOUNT
+        local = _OF_ANY_ACCOUNT.format(accounts)
     row = transaction.row(local, values)
     if row is None and _may_be_moved(transaction, account, order_id):
         enter_moved_months(transaction)
         row = transaction.row(query.format(_TABLE), values)
     return PastOrder(*row) if row else None
+
+
+def _accounts_that_may_own(transaction: Transaction, order_id: int) -> tuple[str, list[int]]:
+    """Return a query for them, with its parameters."""
+    if not has_activity(transaction):  # A recorder of an older version keeps no blocks.
+        return "SELECT account FROM history_accounts", []
+    return "SELECT account FROM history_order_blocks WHERE block = ?", [order_id // ORDERS_A_BLOCK]
 
 
 def _may_be_moved(transaction: Transaction, account: int | None, order_id: int) -> bool:

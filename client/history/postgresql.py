@@ -33,6 +33,12 @@ try:
     import psycopg
     from psycopg.conninfo import conninfo_to_dict
 
+    from quorumbook.client.history.postgresql_binary import (
+        IntegerArray,
+        IntegerArrayDumper,
+        copied_integers,
+        integer_arrays,
+    )
     from quorumbook.client.history.postgresql_claim import PostgresqlClaim
     from quorumbook.client.history.postgresql_connection import (
         NoAnswerError,
@@ -79,28 +85,6 @@ def _with_places(statement: str) -> str:
     return statement.replace("%", "%%").replace("?", "%s")
 
 
-def _lines_of_integers(rows: Sequence[Sequence[object]]) -> str | None:
-    """Return rows as COPY reads them, three times faster than the driver; None if it must do it."""
-    if not rows or not all(type(value) is int for value in rows[0]):
-        return None
-    line = "\t".join(["%d"] * len(rows[0])) + "\n"
-    try:
-        return "".join([line % (*row,) for row in rows])
-    except TypeError:  # A later row has something else.
-        return None
-
-
-def _arrays_of_integers(rows: Sequence[Sequence[object]]) -> list[str] | None:
-    """Return each column as the text of an array; None unless there are only integers."""
-    if not rows or not all(type(value) is int for value in rows[0]):
-        return None
-    array = "{" + ",".join(["%d"] * len(rows)) + "}"
-    try:
-        return [array % column for column in zip(*rows, strict=True)]
-    except TypeError:  # A later row has something else.
-        return None
-
-
 def _lock_key(name: str) -> tuple[int, int]:
     """Return the numbers under which the server knows a lock."""
     return _LOCKS, crc32(name.encode()) - (1 << 31)
@@ -126,11 +110,12 @@ class PostgresqlTransaction(Transaction):
 
     def insert(self, table: str, columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
         """Insert many rows with COPY."""
-        statement = f"COPY {table} ({', '.join(columns)}) FROM STDIN"
-        lines = _lines_of_integers(rows)
+        packed = copied_integers(rows)
+        form = "" if packed is None else " (FORMAT BINARY)"
+        statement = f"COPY {table} ({', '.join(columns)}) FROM STDIN{form}"
         with self._connection.cursor() as cursor, cursor.copy(statement) as copy:
-            if lines is not None:
-                copy.write(lines)
+            if packed is not None:
+                copy.write(packed)
                 return
             for row in rows:
                 copy.write_row(row)
@@ -150,10 +135,11 @@ class PostgresqlTransaction(Transaction):
         of_one_row = f"{insert} VALUES ({', '.join('?' * len(columns))}) {conflict}"
         if len(rows) == 1:
             self.execute(of_one_row, rows[0])
-        elif arrays := _arrays_of_integers(rows):
+        elif arrays := integer_arrays(rows):
             # The text is the same for any number of rows, so the server plans it only once.
-            places = ", ".join(["CAST(? AS BIGINT[])"] * len(columns))
-            self.execute(f"{insert} SELECT * FROM unnest({places}) {conflict}", arrays)  # noqa: S608
+            # After FROM, `unnest` would first store each column in a table of its own.
+            places = ", ".join(["unnest(?)"] * len(columns))
+            self.execute(f"{insert} SELECT {places} {conflict}", arrays)
         elif len(rows) >= COPIED_LEAST and self.row(_MAY_USE_TEMPORARY) == (True,):
             new = f"new_{table}"
             self._connection.execute(
@@ -164,6 +150,16 @@ class PostgresqlTransaction(Transaction):
             self._connection.execute(f"TRUNCATE {new}")
         elif rows:
             self.execute_many(of_one_row, rows)
+
+    def rows_for_each(self, selected: str, values: Sequence[Sequence[int]]) -> list[Row]:
+        """Return `selected` for each of some rows of integers, with one statement."""
+        if (arrays := integer_arrays(values)) is None:
+            return super().rows_for_each(selected, values)
+        columns = ", ".join(f"unnest(?) AS column{at}" for at in range(1, len(arrays) + 1))
+        statement = _with_places(f"SELECT {selected} FROM (SELECT {columns}) AS v")  # noqa: S608 - from the program
+        # Not prepared, for the reason at _PREPARED_MOST.
+        found: list[Row] = self._connection.execute(statement, arrays, prepare=False).fetchall()
+        return found
 
     def rows(self, statement: str, parameters: Sequence[object] = ()) -> list[Row]:
         """Return all rows of a query."""
@@ -220,6 +216,10 @@ class PostgresqlTransaction(Transaction):
         """Return whether a table exists."""
         return self.row("SELECT to_regclass(?) IS NOT NULL", (name,)) == (True,)
 
+    def may_read(self, name: str) -> bool:
+        """Return whether a table exists, and this user may read it."""
+        return self.row("SELECT has_table_privilege(to_regclass(?), 'SELECT')", (name,)) == (True,)
+
     def storable(self, text: str) -> str:
         """Escape a text that the encoding of the database cannot store."""
         if text.isascii() or self._connection.info.parameter_status("server_encoding") in _ANY_TEXT:
@@ -266,7 +266,9 @@ class PostgresqlDatabase(Database):
             _require_rights(transaction, self.name, prefix)
 
     def _connect(self) -> Any:  # noqa: ANN401
-        return connect(self._address, self.limits)
+        connection = connect(self._address, self.limits)
+        connection.adapters.register_dumper(IntegerArray, IntegerArrayDumper)
+        return connection
 
     def _begin(self, connection: Any, limits: WaitLimits, *, read_only: bool) -> None:  # noqa: ANN401
         connection.begin(limits, read_only=read_only)

@@ -9,6 +9,11 @@ from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.node.domain.units import PRICE_SCALE
 
 
+def face_value(lots: int) -> int:
+    """Return the volume of traded lots in micro-USDC: 1.00 for each share, whatever its price."""
+    return lots * PRICE_SCALE
+
+
 class EntryType(IntEnum):
     """Why an account's cash or shares changed."""
 
@@ -265,6 +270,11 @@ class MarketSummary(NamedTuple):
     trades: int
     open_interest: int
     """Lots of YES that exist now."""
+
+    @property
+    def volume(self) -> int:
+        """The face value of the traded lots."""
+        return face_value(self.lots)
 
 
 class BookRecord(NamedTuple):

@@ -11,7 +11,8 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.client.history.paging import in_lists
-from quorumbook.client.history.totals import totaled_events
+from quorumbook.client.history.records import face_value
+from quorumbook.client.history.totals import NEVER, totaled_events
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.messages import EXECUTIONS
 
@@ -54,6 +55,11 @@ class Figures(NamedTuple):
     trades: int = 0
     users: int = 0
     """Owners with a fill, without the market maker."""
+
+    @property
+    def volume(self) -> int:
+        """The face value of the traded lots."""
+        return face_value(self.lots)
 
 
 class Revenue(NamedTuple):
@@ -111,10 +117,7 @@ def read_revenue(
     """Return the answer of `History.revenue`."""
     _require_sums(transaction)
     period = since_ns - since_ns % DAY_NS, until_ns
-    row = transaction.row(
-        "SELECT MIN(account) FROM history_accounts WHERE address = ? AND owner = 0", (maker,)
-    )
-    account = (row[0] or 0) if row and maker else 0
+    account = read_owner_at(transaction, maker)
     sums = [one for one in _days(transaction) if period[0] <= one[0] < until_ns]
     users = ActiveUsers(transaction, account, period, [one[0] for one in sums])
     people = users.by_day(ALL)
@@ -123,6 +126,31 @@ def read_revenue(
     total = _figures(*totals[:4], *users.in_period(ALL))
     markets = _markets(transaction, users, period, limit)
     return Revenue(total, days[::-1], markets, totals[4], account)
+
+
+def read_owner_at(transaction: Transaction, address: bytes) -> int:
+    """Return the main account of a wallet; 0 if it has none, or if the address is empty."""
+    query = "SELECT account FROM history_accounts WHERE address = ? AND owner = 0"
+    rows = transaction.rows(query, (address,)) if address else []
+    return int(min((row[0] for row in rows), default=0))
+
+
+def read_new_users(
+    transaction: Transaction, maker: int, since_ns: int, until_ns: int
+) -> dict[int, int]:
+    """Return how many owners had their first fill on each day, without the maker's account."""
+    if totaled_events(transaction) is None:
+        raise DatabaseError(
+            "the history has no counts of users yet: start a recorder of this version"
+        )
+    query = f"SELECT day_ns, users {_PERIOD} AND previous_ns = {NEVER}"
+    new_users: dict[int, int] = dict(transaction.rows(query, (ALL, since_ns, until_ns)))
+    days = [day[0] for day in _days(transaction) if day[0] < until_ns]
+    of_maker = ActiveUsers(transaction, maker, (0, until_ns), days).maker_days(ALL)
+    first_ns = min((day_ns for day_ns, (fills, _) in of_maker.items() if fills), default=NEVER)
+    if first_ns in new_users:
+        new_users[first_ns] -= 1
+    return new_users
 
 
 def read_net_fees(transaction: Transaction) -> int:
@@ -213,7 +241,7 @@ class ActiveUsers:
             f"SELECT COALESCE(SUM(users), 0) {_PERIOD} AND previous_ns < ?",
             (market, *self._period, self._period[0]),
         )
-        days = self._maker_days(market).values()
+        days = self.maker_days(market).values()
         return owners - any(fills for fills, _ in days), sum(profit for _, profit in days)
 
     def by_day(self, market: int) -> dict[int, People]:
@@ -228,11 +256,11 @@ class ActiveUsers:
             f"SELECT day_ns, SUM(users) {_PERIOD} GROUP BY day_ns", (market, *self._period)
         )
         found = {day: (owners, 0) for day, owners in rows}
-        for day, (fills, profit) in self._maker_days(market).items():
+        for day, (fills, profit) in self.maker_days(market).items():
             found[day] = found.get(day, (0, 0))[0] - bool(fills), profit
         return found
 
-    def _maker_days(self, market: int) -> dict[int, tuple[int, int]]:
+    def maker_days(self, market: int) -> dict[int, tuple[int, int]]:
         """Return the fills and the profit of the maker's accounts for each day."""
         found: dict[int, tuple[int, int]] = {}
         for account_places, accounts in in_lists(self._maker_accounts):

@@ -72,6 +72,8 @@ _WHOLE: Final = (
     *(messages.MARKET_TERMS, messages.MARKET_TIMERS, messages.RULES, messages.RESOLUTION),
     *(messages.SCHEDULES, messages.WITHDRAWAL_TERMS, messages.WITHDRAWALS, messages.BOUNDS),
     *(messages.KEYS, messages.PROTECTION, messages.VOTES, messages.SIGNING, messages.TAKER_DELAY),
+    *(messages.STAFF_MEMBERS, messages.STAFF_VOTES, messages.STAFF_MARKETS, messages.STAFF_EVENTS),
+    *(messages.MAKER, messages.FUNDINGS, messages.NOTES),
 )
 _EVENT: Final = "number exclusive name"
 _MARKET: Final = "number event name"

@@ -30,6 +30,8 @@ _DROPPED: Final = frozenset(
         *(commands.MARKET_OPEN, commands.MARKET_RESOLVE, commands.MARKET_VOID),
         *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE, commands.AUCTION_CALL),
         *(commands.APPROVAL_SET, commands.AGENT_SET, commands.KEY_GRANT, commands.EVENT_PROPOSE),
+        *(commands.MARKETS_PROPOSE, commands.EVENT_REOPEN, commands.OUTCOME_ADD),
+        *(commands.EVENT_TIMES, commands.STAFF_APPOINT, commands.MAKER_FUND),
     }
 )
 

@@ -3,6 +3,9 @@
 `SilenceWatch` must wait until a leader is surely gone. This watch can be quicker, because it asks:
 when the client waits and the leader does not even answer a ping, another node says who leads. The
 client keeps its connection unless that node names another leader.
+
+Shorter timeouts would make all clients log in again at every stall of the leader, just when it is
+weakest.
 """
 
 from __future__ import annotations

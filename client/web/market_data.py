@@ -100,9 +100,10 @@ class MarketData:
         return {one.id: one for one in found}
 
     async def markets(self, search: str = "", *, state: str = "open") -> Listing[answers.Market]:
-        """Return the markets of those events."""
+        """Return the markets of those events, with the lines of matches."""
         events = await self.events(search, state=state)
-        return Listing.of(answers.Market, (market for event in events for market in event.markets))
+        found = (market for event in events for market in (*event.markets, *(event.lines or ())))
+        return Listing.of(answers.Market, found)
 
     async def market(self, market: MarketName) -> answers.Market:
         """Return a market by its number or its title.

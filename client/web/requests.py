@@ -3,21 +3,23 @@
 import asyncio
 import hmac
 import time
-from collections.abc import Mapping
+from collections.abc import AsyncIterator, Callable, Mapping
 from dataclasses import dataclass, field
 from ssl import SSLCertVerificationError
-from typing import Any, Final, Self
+from typing import Final, Self
 from urllib.parse import urlencode
 
 import httpx2
 import msgspec
 
-from quorumbook.client.errors import ClientError
+from quorumbook.client.web.api_errors import ApiError, Json, closed_error, error_of
+from quorumbook.client.web.joined_orders import ORDERS_PATH, JoinedOrders
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.messages import shown
 from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.config.outgoing.retries import PASSING_STATUSES, retry_after_s
 
+__all__ = ["ApiError", "ApiKey", "Json", "WebApi", "certificate_error", "connect", "signed_headers"]
 RETRY_SECONDS: Final = 15.0
 """Longer than a failover or the restart of a web process, shorter than MCP clients wait."""
 REQUEST_SECONDS: Final = 10.0
@@ -25,21 +27,6 @@ _PAUSE_SECONDS: Final = 0.5
 _PAGE: Final = 500
 _UNKNOWN_KEYS_MAX: Final = 10_000
 _NOT_SENT: Final = (httpx2.ConnectError, httpx2.ConnectTimeout, httpx2.PoolTimeout)
-
-Json = dict[str, Any]
-
-
-class ApiError(ClientError):
-    """A request did not succeed. `status` is `rejected`, `refused` or `unknown`, as in the API."""
-
-    def __init__(self, status: str, code: str, message: str, answer: Json | None = None) -> None:
-        super().__init__(message)
-        self.status = status
-        self.code = code
-        self.wait_seconds: float = (answer or {}).get("retry_after_ms", 0) / 1_000
-        self.is_from_engine = bool((answer or {}).get("log_index"))
-        self.idempotency_key = ""
-        """Of a write. With it, the same request runs at most once."""
 
 
 @dataclass(frozen=True)
@@ -113,6 +100,12 @@ class WebApi:
         """Whether an attempt of a write has ended without a result."""
         self._unknown: dict[str, tuple[str, str]] = {}
         """The code and the message for the latest idempotency keys whose write may have run."""
+        self._joined: Final = JoinedOrders(self._send_once)
+
+    async def close(self) -> None:
+        """End the connections. Orders that have not left are not sent."""
+        await self._joined.close()
+        await self.http.aclose()
 
     def note_unknown(self, error: ApiError, idempotency_key: str) -> None:
         """Remember that a write may have run, so that no repeat says that nothing happened."""
@@ -177,9 +170,15 @@ class WebApi:
         if earlier := self._unknown.get(idempotency_key):
             unknown = ApiError("unknown", *earlier)
             unknown.idempotency_key = idempotency_key
+        is_order = method == "POST" and target == ORDERS_PATH and content and idempotency_key
+        if is_order:
+            attempt = self._joined.send(content, idempotency_key)
+        else:
+            await self._joined.let_orders_go_first(method, target)
+            attempt = self._send_once(method, target, content, idempotency_key)
         while True:
             try:
-                return await self._send_once(method, target, content, idempotency_key)
+                return await attempt
             except ApiError as error:
                 error.idempotency_key = idempotency_key
                 if error.status == "unknown":
@@ -190,17 +189,30 @@ class WebApi:
                     # Only the engine's rejection shows that an earlier attempt did nothing either.
                     raise (error if error.is_from_engine else unknown or error) from None
                 await asyncio.sleep(pause)
+            attempt = self._send_once(method, target, content, idempotency_key)
 
-    async def _send_once(self, method: str, target: str, body: bytes, idempotency_key: str) -> Json:
-        headers = {"Content-Type": "application/json"} if body else {}
+    async def _send_once(
+        self,
+        method: str,
+        target: str,
+        body: bytes,
+        idempotency_key: str,
+        on_written: Callable[[], None] | None = None,
+    ) -> Json:
+        if self.http.is_closed:
+            raise closed_error()
+        headers = (
+            {"Content-Type": "application/json", "Content-Length": str(len(body))} if body else {}
+        )
         if idempotency_key:
             headers["Idempotency-Key"] = idempotency_key
         headers |= signed_headers(self.key, method, target, body, idempotency_key)
         is_write = bool(idempotency_key)
+        content = body if on_written is None else _and_then(body, on_written)
         try:
             # The pool's own limit holds for each read, and an answer can come byte by byte.
             async with asyncio.timeout(REQUEST_SECONDS):
-                response = await self.http.request(method, target, content=body, headers=headers)
+                response = await self.http.request(method, target, content=content, headers=headers)
         except (httpx2.HTTPError, TimeoutError) as error:
             if distrust := certificate_error(error, str(self.http.base_url)):
                 raise distrust from None
@@ -209,9 +221,8 @@ class WebApi:
         answer = _decode(response.content)
         if answer is not None and response.is_success:
             return answer
-        if answer is not None and {"status", "code", "message"} <= answer.keys():
-            where = f"{answer['field']}: " if answer.get("field") else ""
-            raise ApiError(answer["status"], answer["code"], where + answer["message"], answer)
+        if answer is not None and (problem := error_of(answer)):
+            raise problem
         cause = f"HTTP {response.status_code}"
         if response.status_code in PASSING_STATUSES:  # From a proxy.
             failure = self._no_answer(cause, may_have_run=is_write)
@@ -228,6 +239,11 @@ class WebApi:
         if may_have_run:
             return ApiError("unknown", "outcome_unknown", message)
         return ApiError("refused", "exchange_unreachable", message)
+
+
+async def _and_then(body: bytes, on_written: Callable[[], None]) -> AsyncIterator[bytes]:
+    yield body
+    on_written()  # The pool asks for more only when it has written that.
 
 
 def _decode(content: bytes) -> Json | None:

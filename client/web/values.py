@@ -1,4 +1,8 @@
-"""Converts between the web API's JSON and Python's values, also those from a pandas table."""
+"""Converts between the web API's JSON and Python's values, also those from a pandas table.
+
+A choice is a plain string, and an unknown field is ignored, so an old client works with a newer
+exchange.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -53,6 +57,13 @@ class TradedCandle(NamedTuple):
     low: Decimal
     close: Decimal
     shares: Decimal
+
+
+class ProfitPoint(NamedTuple):
+    """An account's realized profit up to a time."""
+
+    time: Time
+    realized: Decimal
 
 
 class Listing(list[_Form]):

@@ -70,7 +70,7 @@ class WebClient(MarketData):
         if self._heartbeats is not None:
             self._heartbeats.cancel()
             await asyncio.wait([self._heartbeats])
-        await self._api.http.aclose()
+        await self._api.close()
 
     async def request(
         self,
@@ -127,11 +127,12 @@ class WebClient(MarketData):
         market: MarketName | None = None,
         *,
         since: Moment | None = None,
+        until: Moment | None = None,
         limit: int | None = None,
         cursor: str | None = None,
     ) -> Listing[answers.RecordedOrder]:
         """Return open and closed orders from the history, the newest first."""
-        query = await self._past(market, since)
+        query = await self._past(market, since, until)
         return await self._list("/v1/past-orders", answers.RecordedOrder, limit, query, cursor)
 
     async def fills(
@@ -139,11 +140,12 @@ class WebClient(MarketData):
         market: MarketName | None = None,
         *,
         since: Moment | None = None,
+        until: Moment | None = None,
         limit: int | None = None,
         cursor: str | None = None,
     ) -> Listing[answers.OwnFill]:
-        """Return the account's fills, the newest first."""
-        query = await self._past(market, since)
+        """Return the account's fills from `since` on and before `until`, the newest first."""
+        query = await self._past(market, since, until)
         return await self._list("/v1/fills", answers.OwnFill, limit, query, cursor)
 
     async def activity(
@@ -152,6 +154,7 @@ class WebClient(MarketData):
         *,
         kind: Literal["all", "redeem", "payout"] = "all",
         since: Moment | None = None,
+        until: Moment | None = None,
         limit: int | None = None,
         cursor: str | None = None,
     ) -> Listing[answers.Activity]:
@@ -159,8 +162,24 @@ class WebClient(MarketData):
 
         The `kind` "redeem" has only the payouts of markets, and "payout" those of parlays too.
         """
-        query = await self._past(market, since) | {"kind": kind}
+        query = await self._past(market, since, until) | {"kind": kind}
         return await self._list("/v1/activity", answers.Activity, limit, query, cursor)
+
+    async def profit(self, *, since: Moment | None = None) -> answers.Profit:
+        """Return the account's realized profit after fees, and its course since a time.
+
+        Both count from the account's opening. `portfolio` adds the gain on what is still held.
+        """
+        query = {"from": _optional_time("since", since)}
+        return read(await self.request("GET", "/v1/profit", query=query), answers.Profit)
+
+    async def statement(self) -> str:
+        """Return every change of the account's cash and shares as CSV, the oldest first.
+
+        Each line has the balance and the profit afterwards. `activity` reads a shorter period.
+        """
+        lines, _ = await self._api.items("/v1/statement", {}, None, None)
+        return "".join(f"{line}\r\n" for line in lines)
 
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,
@@ -182,7 +201,8 @@ class WebClient(MarketData):
 
         With `heartbeat`, the exchange cancels it within 12 seconds after this client has stopped.
         During an outage the order is sent again for `retry_seconds`, even an IOC order. With an
-        `expires_at`, it cannot trade later than that.
+        `expires_at`, it cannot trade later than that. Calls at the same moment share one request,
+        and each has its own answer, error and retries.
         """
         shares, spend, expires_at = or_none(shares), or_none(spend), or_none(expires_at)
         usual = "ioc" if spend is not None else "gtc" if expires_at is None else "gtd"
@@ -309,10 +329,11 @@ class WebClient(MarketData):
             self._api.note_unknown(error, key)
             raise
 
-    async def _past(self, market: MarketName | None, since: Moment | None) -> Json:
-        since = or_none(since)
-        first = None if since is None else milliseconds("since", since)
-        return {"market": await self._optional_number(market), "from": first}
+    async def _past(
+        self, market: MarketName | None, since: Moment | None, until: Moment | None
+    ) -> Json:
+        period = {"from": _optional_time("since", since), "to": _optional_time("until", until)}
+        return {"market": await self._optional_number(market), **period}
 
     async def _outcome(self, market: MarketName, outcome: str) -> Json:
         """Return the fields that name one side of a market."""
@@ -346,6 +367,11 @@ class WebClient(MarketData):
                 if error.code != failure:
                     _log.warning("a heartbeat has failed, so orders may expire: %s", error)
                 failure = error.code
+
+
+def _optional_time(name: str, value: Moment | None) -> int | None:
+    value = or_none(value)
+    return None if value is None else milliseconds(name, value)
 
 
 class SharedPoolClient(WebClient):

@@ -25,12 +25,13 @@ from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.entries import NEWEST_RULES
 
 WITH_MIGRATIONS: Final = {
-    "client.history": "parlays proposals revenue schema source totals",
-    "cluster.runtime.catalogue": "change_log heartbeats "
+    "client.history": "activity parlays proposals revenue schema source totals",
+    "cluster.runtime.catalogue": "change_log gas_days heartbeats "
     "key_uses key_wallets live_prices live_scores "
     "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "
     "recent_prices reward_tables season_boundaries store",
     "cluster.services.history": "expiry",
+    "cluster.services.webhooks": "queues",
 }
 """Modules by package. A test finds any that is missing."""
 
@@ -76,7 +77,8 @@ if __name__ == "__main__":
     for _needed in ("cli.app", "cli.commands.upgrade", "operations.releases.upgrading"):
         import_module(f"quorumbook.cluster.{_needed}")
     try:
-        require_current_options(Path("/etc/systemd/system"))
+        if not Path("/var/lib/quorumbook-machine").exists():  # There, `machine sync` repairs them.
+            require_current_options(Path("/etc/systemd/system"))
         require_readable(Path(sys.argv[1]))
     except (DeploymentError, ConfigError, UnprovenServerError) as _error:
         sys.exit(str(_error))

@@ -1,4 +1,4 @@
-# Only three nodes, as a trial; exchange-compose.yml has a whole exchange. docs/exchange/deployment.md has the commands.
+# Three nodes, as a trial. docs/operate/bare-nodes.md has the commands.
 # On several machines, run one of these services on each.
 
 x-node: &node

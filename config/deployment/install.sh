@@ -1,9 +1,7 @@
 #!/bin/sh
-# Installs one machine's folder from `quorumbook create --url`. It runs as root on that machine:
-#   tar -C exchange/machines/HOST -cf HOST.tar .                  on the operator's machine
-#   /opt/quorumbook/config/deployment/install.sh < HOST.tar       here
-# It starts PostgreSQL, Caddy and Prometheus. The units in /etc/quorumbook/units are started
-# separately, because a restore fills the database first.
+# `quorumbook join` runs this as root, with a tar archive of a new server's first files as its input.
+# It creates the users and units, and starts PostgreSQL, Caddy and Prometheus. `join` then writes the
+# programs' keys and settings.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
 data=/var/lib/quorumbook
@@ -11,7 +9,6 @@ cd /
 
 fail() { echo "install.sh: $1" >&2; exit 1; }
 [ "$(id -u)" = 0 ] || fail "run it as root"
-[ ! -t 0 ] || fail "it reads the machine's folder from its input: install.sh < HOST.tar"
 
 given=$(mktemp -d /var/lib/quorumbook-install.XXXXXX)
 trap 'rm -rf "$given"' EXIT
@@ -35,19 +32,6 @@ for unit in "$here"/*.service "$here"/*.timer; do
 done
 install -d /etc/quorumbook
 install -m 0644 "$files/units" /etc/quorumbook/
-[ ! -d "$files/env" ] || install -m 0600 "$files"/env/*.env /etc/quorumbook/
-for certificates in "$files"/env/*.pem; do
-  [ ! -e "$certificates" ] || install -m 0644 "$certificates" /etc/quorumbook/
-done
-if [ -d "$files/markets" ]; then
-  (cd "$files/markets" && find . -type f -exec install -D -m 0640 -g quorumbook {} /etc/quorumbook/{} \;)
-fi
-[ ! -d "$files/claimer" ] || install -d -o quorumbook -g quorumbook -m 0700 "$data-claimer"
-if [ -f "$files/claimer/gas.key" ]; then
-  [ ! -e "$data-claimer/gas.key" ] || cmp -s "$files/claimer/gas.key" "$data-claimer/gas.key" ||
-    fail "$data-claimer has another gas.key, which may hold ETH; move it away"
-  install -o quorumbook -g quorumbook -m 0600 "$files/claimer/gas.key" "$data-claimer/"
-fi
 
 # On a server that has joined, `machine sync` keeps these files current.
 drop_in() { install -D -m 0644 "$2" "/etc/systemd/system/$1.service.d/quorumbook.conf"; }
@@ -100,4 +84,3 @@ if [ -d "$files/data" ]; then
   mv "$files"/data/* "$data/"
 fi
 sync -f "$data"
-echo "installed; not started yet: $(xargs <"$files/units")"

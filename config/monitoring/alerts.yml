@@ -3,7 +3,7 @@
 # the audit of the vault "quorumbook-vault-audit".
 # A process that is down has no series. So critical alerts read ALERTS, and stay until it answers again.
 # severity: critical = act now; warning = act within the working day.
-# docs/exchange/monitoring.md says how to load the rules, and how to make the links open from a pager.
+# docs/operate/monitoring.md says how to load the rules, and how to make the links open from a pager.
 # On a launched server, `machine sync` undoes changes to these rules, and keeps rules with other names.
 
 groups:
@@ -21,7 +21,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No node leads, so no command is accepted"
-          runbook_url: docs/on-call/runbook.md#no-leader
+          runbook_url: docs/on-call/nodes.md#no-leader
 
       - alert: QuorumbookStatesDiffer
         expr: |
@@ -30,7 +30,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} and other nodes have different states. Stop trading"
-          runbook_url: docs/on-call/runbook.md#nodes-have-different-states
+          runbook_url: docs/on-call/nodes.md#nodes-have-different-states
 
       - alert: QuorumbookNodeDown
         expr: up{job="quorumbook"} == 0
@@ -38,14 +38,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook_url: docs/on-call/runbook.md#a-node-is-down
+          runbook_url: docs/on-call/nodes.md#a-node-is-down
 
       - alert: QuorumbookNodeRestarts
         expr: changes(process_start_time_seconds{job="quorumbook"}[30m]) > 2
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has restarted {{ $value }} times in 30 minutes"
-          runbook_url: docs/on-call/runbook.md#a-node-restarts-again-and-again
+          runbook_url: docs/on-call/nodes.md#a-node-is-down
 
       - alert: QuorumbookNodeIsolated
         expr: quorumbook_leader == 0 and on (cluster) quorumbook_is_leader == 1
@@ -53,7 +53,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} runs, but does not reach the leader"
-          runbook_url: docs/on-call/runbook.md#a-node-does-not-reach-the-leader
+          runbook_url: docs/on-call/nodes.md#nodes-do-not-reach-each-other
 
       - alert: QuorumbookNodeLags
         expr: quorumbook_peer_lag_entries > 100
@@ -61,7 +61,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Node {{ $labels.peer }} is {{ $value }} log entries behind the leader"
-          runbook_url: docs/on-call/runbook.md#a-node-lags-behind
+          runbook_url: docs/on-call/nodes.md#a-node-is-behind
 
       - alert: QuorumbookNodeMakesNoProgress
         expr: quorumbook_making_progress == 0
@@ -69,7 +69,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} runs, but is behind or waits for its disk. Restart no other node"
-          runbook_url: docs/on-call/runbook.md#a-node-makes-no-progress
+          runbook_url: docs/on-call/nodes.md#a-node-is-behind
 
       - alert: QuorumbookNodeRecovers
         expr: quorumbook_recovering == 1
@@ -77,14 +77,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has lost data, and its vote does not count yet"
-          runbook_url: docs/on-call/node-recovery.md#a-truncated-journal
+          runbook_url: docs/on-call/nodes.md#a-truncated-journal
 
       - alert: QuorumbookFrequentElections
         expr: sum by (cluster) (increase(quorumbook_elections_total[15m])) > 5
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanize }} elections in 15 minutes"
-          runbook_url: docs/on-call/runbook.md#frequent-elections
+          runbook_url: docs/on-call/nodes.md#frequent-elections
 
       # Asks the leader, because a node that is cut off keeps an old list.
       - alert: QuorumbookMemberChangeStuck
@@ -93,28 +93,28 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A change of the members has not ended for 30 minutes"
-          runbook_url: docs/exchange/members.md#when-a-change-does-not-end
+          runbook_url: docs/operate/bare-nodes.md#when-a-change-does-not-end
 
       - alert: QuorumbookPeersRefused
         expr: sum by (cluster, instance, kind) (rate(quorumbook_peer_refusals_total[5m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: connections between nodes are refused ({{ $labels.kind }})"
-          runbook_url: docs/on-call/runbook.md#nodes-refuse-each-other
+          runbook_url: docs/on-call/nodes.md#nodes-do-not-reach-each-other
 
       - alert: QuorumbookCertificateEnds
         expr: quorumbook_certificate_end_seconds - time() < 30 * 86400
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: {{ $labels.file }} ends in {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#a-certificate-ends
+          runbook_url: docs/on-call/nodes.md#a-certificate-ends
 
       - alert: QuorumbookCertificateEndsThisWeek
         expr: quorumbook_certificate_end_seconds - time() < 7 * 86400
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }}: {{ $labels.file }} ends in {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#a-certificate-ends
+          runbook_url: docs/on-call/nodes.md#a-certificate-ends
 
   - name: quorumbook-time
     rules:
@@ -124,7 +124,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from the others by {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#a-clock-is-wrong
+          runbook_url: docs/on-call/nodes.md#a-clock-is-wrong
 
       - alert: QuorumbookLogTimeWrong
         expr: abs(quorumbook_log_time_offset_seconds) > 1
@@ -132,7 +132,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The exchange's time differs from the clock of {{ $labels.instance }} by {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#the-exchanges-time-is-wrong
+          runbook_url: docs/on-call/nodes.md#a-clock-is-wrong
 
   - name: quorumbook-disk
     rules:
@@ -142,7 +142,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left"
-          runbook_url: docs/on-call/node-recovery.md#a-full-disk
+          runbook_url: docs/on-call/nodes.md#a-full-disk
 
       - alert: QuorumbookDiskFull
         expr: |
@@ -151,7 +151,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The disk of {{ $labels.instance }} has less than 2 GB left: snapshots stop, then the node"
-          runbook_url: docs/on-call/node-recovery.md#a-full-disk
+          runbook_url: docs/on-call/nodes.md#a-full-disk
 
       - alert: QuorumbookNoSnapshots
         # The journal is cut after each snapshot, so it holds less than two intervals and a margin.
@@ -160,7 +160,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The journal of {{ $labels.instance }} has grown to {{ $value | humanize1024 }}B: no snapshot shortens it"
-          runbook_url: docs/on-call/runbook.md#no-new-snapshots
+          runbook_url: docs/on-call/nodes.md#no-new-snapshots
 
       - alert: QuorumbookSlowDisk
         expr: histogram_quantile(0.99, rate(quorumbook_fsync_seconds_bucket[5m])) > 0.02
@@ -168,7 +168,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }}: one disk sync in a hundred takes {{ $value | humanizeDuration }} or more"
-          runbook_url: docs/on-call/runbook.md#a-slow-disk
+          runbook_url: docs/on-call/nodes.md#a-slow-disk
 
   - name: quorumbook-trading
     rules:
@@ -220,14 +220,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} stops for up to {{ $value | humanizeDuration }} while it takes a snapshot"
-          runbook_url: docs/on-call/runbook.md#long-pauses
+          runbook_url: docs/on-call/nodes.md#long-pauses
 
       - alert: QuorumbookClientsRefused
         expr: rate(quorumbook_refusals_total{code="TOO_MANY_CONNECTIONS"}[5m]) > 0
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} is full and refuses clients"
-          runbook_url: docs/on-call/runbook.md#clients-are-refused
+          runbook_url: docs/on-call/nodes.md#clients-are-refused
 
       - alert: QuorumbookConnectionsNearlyFull
         expr: quorumbook_connections > 0.9 * quorumbook_connections_max
@@ -235,7 +235,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} connections, nine tenths of its room"
-          runbook_url: docs/on-call/runbook.md#clients-are-refused
+          runbook_url: docs/on-call/nodes.md#clients-are-refused
 
       - alert: QuorumbookLimitNearlyUsed
         expr: max by (cluster, limit) (quorumbook_limit_used / quorumbook_limit) >= 0.8
@@ -243,7 +243,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the exchange's limit {{ $labels.limit }} are in use"
-          runbook_url: docs/exchange/administration.md#when-a-limit-is-nearly-used
+          runbook_url: docs/operate/daily-work.md#when-a-limit-is-nearly-used
 
       - alert: QuorumbookFewOpenFiles
         expr: process_open_fds{job="quorumbook"} > 0.9 * process_max_fds
@@ -251,7 +251,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} open files, nine tenths of its limit"
-          runbook_url: docs/on-call/runbook.md#few-open-files-are-left
+          runbook_url: docs/on-call/nodes.md#clients-are-refused
 
   - name: quorumbook-settlement
     rules:
@@ -313,7 +313,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The settler {{ $labels.instance }} does not answer"
-          runbook_url: docs/on-call/runbook.md#a-settler-is-down
+          runbook_url: docs/on-call/settlement.md#a-settler-is-down
 
       - alert: QuorumbookNoSettler
         # Without a settler, no other alert of this group can begin.
@@ -322,14 +322,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No settler answers: nothing is settled, and nobody watches the vault"
-          runbook_url: docs/on-call/runbook.md#a-settler-is-down
+          runbook_url: docs/on-call/settlement.md#a-settler-is-down
 
       - alert: QuorumbookBatchWaits
         expr: quorumbook_settler_batch_waiting_seconds > 600
         labels: { severity: critical }
         annotations:
           summary: "A signed batch has not been on the chain for {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
+          runbook_url: docs/on-call/settlement.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookBatchesUnsigned
         # With version 3 of the vault only one batch waits, however long that takes.
@@ -340,7 +340,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Sealed batches do not reach the chain"
-          runbook_url: docs/on-call/runbook.md#a-batch-is-not-on-the-chain
+          runbook_url: docs/on-call/settlement.md#a-batch-is-not-on-the-chain
 
       - alert: QuorumbookGasExpensive
         expr: quorumbook_settler_gas_price_wei > 0.5 * quorumbook_settler_gas_price_max_wei
@@ -348,7 +348,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Gas costs {{ $value | humanize }}wei, more than half of what {{ $labels.instance }} may pay"
-          runbook_url: docs/on-call/runbook.md#gas-is-expensive
+          runbook_url: docs/on-call/settlement.md#gas-runs-out-or-is-expensive
 
       - alert: QuorumbookGasLow
         expr: quorumbook_settler_gas_days_left < 3 or quorumbook_claimer_gas_days_left < 3 or quorumbook_payer_gas_days_left < 3
@@ -356,7 +356,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The ETH of {{ $labels.instance }} lasts {{ $value | humanize }} more days"
-          runbook_url: docs/on-call/runbook.md#gas-runs-out
+          runbook_url: docs/on-call/settlement.md#gas-runs-out-or-is-expensive
 
       - alert: QuorumbookDepositsStuck
         expr: quorumbook_settler_deposit_waiting_seconds > 3600
@@ -364,7 +364,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A deposit has waited for over an hour"
-          runbook_url: docs/on-call/runbook.md#deposits-are-not-credited
+          runbook_url: docs/on-call/settlement.md#deposits-are-not-credited
 
       - alert: QuorumbookFastDepositsSuspended
         expr: quorumbook_settler_fast_deposits_suspended == 1
@@ -372,14 +372,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A settler waits for final deposits, although they should be fast"
-          runbook_url: docs/on-call/runbook.md#deposits-are-not-credited
+          runbook_url: docs/on-call/settlement.md#deposits-are-not-credited
 
       - alert: QuorumbookProvidersDiffer
         expr: quorumbook_chain_provider_differs == 1
         labels: { severity: critical }
         annotations:
           summary: "Another chain provider of {{ $labels.instance }} contradicts {{ $labels.provider }}"
-          runbook_url: docs/on-call/runbook.md#a-chain-provider-fails
+          runbook_url: docs/on-call/settlement.md#a-chain-provider-fails
 
       - alert: QuorumbookProviderFails
         expr: avg_over_time(quorumbook_chain_provider_failing[10m]) > 0.5 and increase(quorumbook_chain_provider_calls_total[10m]) > 0
@@ -387,14 +387,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot use the chain provider {{ $labels.provider }}"
-          runbook_url: docs/on-call/runbook.md#a-chain-provider-fails
+          runbook_url: docs/on-call/settlement.md#a-chain-provider-fails
 
       - alert: QuorumbookChainUnanswered
         expr: sum by (cluster, instance, duty) (rate(quorumbook_settler_unanswered_total[10m])) > 0.02
         labels: { severity: warning }
         annotations:
           summary: "The settler {{ $labels.instance }} often gets no answer ({{ $labels.duty }})"
-          runbook_url: docs/on-call/runbook.md#settlers-get-no-answers
+          runbook_url: docs/on-call/settlement.md#a-chain-provider-fails
 
   - name: quorumbook-history
     rules:
@@ -405,7 +405,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The history has been behind the exchange for {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/history.md#when-it-is-behind
+          runbook_url: docs/on-call/servers.md#the-history-is-behind
 
       - alert: QuorumbookHistoryStopped
         expr: sum by (job) (quorumbook_history_recording) == 0 or up{job="quorumbook-history"} == 0
@@ -413,7 +413,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.instance }}The recorder or publisher {{ $labels.instance }} does not answer{{ else }}No recorder writes the history{{ end }}"
-          runbook_url: docs/on-call/history.md#when-it-is-behind
+          runbook_url: docs/on-call/servers.md#the-history-is-behind
 
       - alert: QuorumbookHistoryGap
         expr: max by (job) (max_over_time(quorumbook_history_gap[1m])) == 1
@@ -421,7 +421,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The nodes have deleted events that the history lacks: run `quorumbook history rebuild` on the recorder's server"
-          runbook_url: docs/on-call/history.md#fill-a-gap
+          runbook_url: docs/on-call/servers.md#fill-a-gap
 
       - alert: QuorumbookHistoryNotExported
         expr: quorumbook_history_exporter_lag_seconds > 60
@@ -429,7 +429,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The export to Parquet has been behind or failing for {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/history.md#when-it-is-behind
+          runbook_url: docs/on-call/servers.md#the-history-is-behind
 
       - alert: QuorumbookHistoryUnpublished
         expr: quorumbook_history_publisher_lag_seconds > 60
@@ -437,7 +437,25 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The publisher has been behind or failing for {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/history.md#when-it-is-behind
+          runbook_url: docs/on-call/servers.md#the-history-is-behind
+
+  - name: quorumbook-webhooks
+    rules:
+      - alert: QuorumbookWebhooksBehind
+        expr: quorumbook_webhooks_lag_seconds > 300
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The receiver {{ $labels.receiver }} of webhooks is {{ $value | humanizeDuration }} behind"
+          runbook_url: docs/operate/webhooks.md#when-a-receiver-is-behind
+
+      - alert: QuorumbookWebhooksStopped
+        expr: quorumbook_webhooks_healthy == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The sender of webhooks cannot read the history"
+          runbook_url: docs/operate/webhooks.md#when-the-sender-has-stopped
 
   - name: quorumbook-scheduler
     rules:
@@ -448,21 +466,21 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "No scheduler works: series will run out of markets"
-          runbook_url: docs/exchange/series.md#when-the-scheduler-fails
+          runbook_url: docs/markets/markets-file.md#when-the-scheduler-fails
 
       - alert: QuorumbookMarketChanged
         expr: max by (job, series) (quorumbook_scheduler_changed_lately) == 1
         labels: { severity: critical }
         annotations:
           summary: "A market of the series {{ $labels.series }} differs from its file: a creator's key may be stolen"
-          runbook_url: docs/exchange/series.md#when-a-market-was-changed
+          runbook_url: docs/markets/markets-file.md#when-a-market-was-changed
 
       - alert: QuorumbookPeriodMissed
         expr: max by (job, series) (quorumbook_scheduler_missed_lately) == 1
         labels: { severity: warning }
         annotations:
           summary: "A period of the series {{ $labels.series }} has ended without a market"
-          runbook_url: docs/exchange/series.md#when-the-scheduler-fails
+          runbook_url: docs/markets/markets-file.md#when-the-scheduler-fails
 
   - name: quorumbook-resolver
     rules:
@@ -472,7 +490,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The resolver {{ $labels.instance }} does not answer, or lacks the cluster or the database"
-          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+          runbook_url: docs/markets/resolvers.md#when-a-result-is-late-or-contested
 
       - alert: QuorumbookSourceFails
         expr: quorumbook_resolver_failing_markets > 0
@@ -480,7 +498,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The resolver {{ $labels.instance }} cannot resolve {{ $value }} markets"
-          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+          runbook_url: docs/markets/resolvers.md#when-a-result-is-late-or-contested
 
       - alert: QuorumbookResultLate
         expr: max by (job) (quorumbook_resolver_waiting_seconds) > 1800
@@ -489,7 +507,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A market has had no proposal for {{ $value | humanizeDuration }} since its end"
-          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+          runbook_url: docs/markets/resolvers.md#when-a-result-is-late-or-contested
 
       - alert: QuorumbookResultContested
         expr: |
@@ -499,7 +517,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "A result is disputed, or will be paid although the resolver {{ $labels.instance }} has read another"
-          runbook_url: docs/exchange/resolvers.md#when-a-result-is-late-or-contested
+          runbook_url: docs/markets/resolvers.md#when-a-result-is-late-or-contested
 
   - name: quorumbook-claimer
     rules:
@@ -509,7 +527,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The claimer cannot claim withdrawals"
-          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
 
       - alert: QuorumbookClaimBudgetLow
         expr: |
@@ -519,7 +537,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The claimer has used 80% of today's budget, or cannot pay for the withdrawals that wait"
-          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
 
       - alert: QuorumbookRelayBudgetLow
         expr: quorumbook_claimer_relays_left < 20
@@ -527,7 +545,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The relayer can pay for fewer than 20 more deposits and transfers today"
-          runbook_url: docs/exchange/back-office.md#deposits-and-transfers-without-eth
+          runbook_url: docs/markets/back-office.md#deposits-and-transfers-without-eth
 
       - alert: QuorumbookClaimsLate
         expr: quorumbook_claimer_late_seconds > 600
@@ -535,7 +553,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A withdrawal has been payable for over ten minutes, and is not paid"
-          runbook_url: docs/exchange/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
 
   - name: quorumbook-granter
     rules:
@@ -547,7 +565,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "New users do not get their play money"
-          runbook_url: docs/exchange/play-money.md#when-grants-do-not-arrive
+          runbook_url: docs/markets/play-money.md#when-grants-do-not-arrive
 
   - name: quorumbook-payer
     rules:
@@ -557,7 +575,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Rewards are not calculated, or not paid"
-          runbook_url: docs/exchange/rewards.md#when-rewards-are-not-paid
+          runbook_url: docs/markets/rewards.md#when-rewards-are-not-paid
 
   - name: quorumbook-backup
     rules:
@@ -567,7 +585,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not copy log, database or backups, or cannot delete old ones"
-          runbook_url: docs/on-call/restore.md#when-backups-fail
+          runbook_url: docs/on-call/servers.md#when-backups-fail
 
       # The age needs no right clock on the program's machine. The date counts while no program knows the age.
       - alert: QuorumbookBackupMissing
@@ -576,7 +594,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The newest backup is overdue"
-          runbook_url: docs/on-call/restore.md#when-backups-fail
+          runbook_url: docs/on-call/servers.md#when-backups-fail
 
       - alert: QuorumbookBackupExpiryFailing
         expr: quorumbook_backup_expiry_failing == 1
@@ -584,7 +602,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot delete old backups, so the store grows"
-          runbook_url: docs/on-call/restore.md#when-backups-fail
+          runbook_url: docs/on-call/servers.md#when-backups-fail
 
       - alert: QuorumbookBackupUntried
         expr: min(quorumbook_backup_untried_seconds) > 2 * 86400
@@ -592,7 +610,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "No backup has passed a trial for two days"
-          runbook_url: docs/on-call/restore.md#when-backups-fail
+          runbook_url: docs/on-call/servers.md#when-backups-fail
 
   - name: quorumbook-maker
     rules:
@@ -602,7 +620,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The market maker does not trade"
-          runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
+          runbook_url: docs/markets/market-maker.md#when-the-maker-fails
 
       - alert: QuorumbookMakerRejected
         expr: quorumbook_maker_hindered_markets > 0
@@ -610,7 +628,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The market maker lacks cash, or is stopped by a limit, in {{ $value }} markets"
-          runbook_url: docs/exchange/market-maker.md#when-the-maker-fails
+          runbook_url: docs/markets/market-maker.md#when-the-maker-fails
 
       - alert: QuorumbookOddsCreditsLow
         expr: predict_linear(quorumbook_maker_odds_credits_left[360m], 2 * 86400) <= 0
@@ -618,7 +636,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The credits for the outside odds of {{ $labels.table }} last less than two days"
-          runbook_url: docs/exchange/outside-odds.md#credits
+          runbook_url: docs/markets/outside-odds.md#credits
 
       - alert: QuorumbookLeagueWithoutOdds
         expr: quorumbook_maker_league_without_odds == 1
@@ -626,7 +644,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The market maker has no usable odds for {{ $labels.league }}"
-          runbook_url: docs/exchange/outside-odds.md#check-the-pairings
+          runbook_url: docs/markets/outside-odds.md#check-the-pairings
 
       - alert: QuorumbookHouseFailing
         expr: quorumbook_maker_house_failing == 1
@@ -634,7 +652,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The house cannot offer parlays as it is set up"
-          runbook_url: docs/exchange/parlays.md#when-the-house-fails
+          runbook_url: docs/markets/parlays.md#when-the-house-fails
 
       - alert: QuorumbookHouseNearlyFull
         expr: quorumbook_maker_house_used_ratio > 0.8
@@ -642,7 +660,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The house has used over 80% of its cash, or of its limit on losses or open parlays"
-          runbook_url: docs/exchange/parlays.md#when-the-house-fails
+          runbook_url: docs/markets/parlays.md#when-the-house-fails
 
   - name: quorumbook-web
     rules:
@@ -676,7 +694,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The clock of web process {{ $labels.instance }} differs from the exchange's by {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/runbook.md#a-clock-is-wrong
+          runbook_url: docs/on-call/nodes.md#a-clock-is-wrong
 
       - alert: QuorumbookWebOverloaded
         expr: quorumbook_web_check_ok{check="capacity"} == 0
@@ -745,7 +763,7 @@ groups:
         labels: { severity: none }
         annotations:
           summary: "Prometheus and Alertmanager work"
-          runbook_url: docs/on-call/lost-machines.md#the-heartbeat-has-stopped
+          runbook_url: docs/on-call/servers.md#the-heartbeat-has-stopped
 
       - alert: QuorumbookNotificationsFail
         # Alertmanager tries again every minute, so a single failure has lost nothing.
@@ -785,7 +803,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} does not report its disks"
-          runbook_url: docs/on-call/lost-machines.md#a-machine-is-out-of-date
+          runbook_url: docs/on-call/servers.md#a-machine-is-out-of-date
 
       - alert: QuorumbookMachineOutOfDate
         expr: |
@@ -795,7 +813,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} cannot update its settings, quorum or certificates"
-          runbook_url: docs/on-call/lost-machines.md#a-machine-is-out-of-date
+          runbook_url: docs/on-call/servers.md#a-machine-is-out-of-date
 
       - alert: QuorumbookMachineDiskFillsUp
         expr: |
@@ -805,7 +823,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.path }} on {{ $labels.instance }} is 80% full, or will be full in two weeks"
-          runbook_url: docs/on-call/lost-machines.md#a-disk-fills-up
+          runbook_url: docs/on-call/servers.md#a-disk-fills-up
 
       - alert: QuorumbookMachineDiskFull
         expr: |
@@ -814,14 +832,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.path }} on {{ $labels.instance }} is 95% full"
-          runbook_url: docs/on-call/lost-machines.md#a-disk-fills-up
+          runbook_url: docs/on-call/servers.md#a-disk-fills-up
 
       - alert: QuorumbookDumpMissing
         expr: quorumbook_machine_dump_age_seconds / 86400 > 8
         labels: { severity: warning }
         annotations:
           summary: "The weekly dump of the database on {{ $labels.instance }} is overdue"
-          runbook_url: docs/on-call/lost-machines.md#dumps-of-the-database
+          runbook_url: docs/on-call/servers.md#a-dump-is-missing
 
       - alert: QuorumbookDatabaseWithoutPrimary
         expr: max by (job) (quorumbook_machine_database_primary) == 0
@@ -829,7 +847,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Neither database server takes writes. If the primary is lost, promote the standby"
-          runbook_url: docs/on-call/database.md#the-primary-is-lost
+          runbook_url: docs/on-call/servers.md#the-primary-is-lost
 
       - alert: QuorumbookStandbyBehind
         expr: quorumbook_machine_standby_lag_seconds > 60
@@ -837,7 +855,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The standby of {{ $labels.instance }} is down or behind, and may lack the writes of {{ $value | humanizeDuration }}"
-          runbook_url: docs/on-call/database.md#the-standby-is-behind
+          runbook_url: docs/on-call/servers.md#the-standby-is-behind
 
       - alert: QuorumbookDatabaseUnwatched
         expr: quorumbook_machine_database_watched == 0
@@ -845,4 +863,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "quorumbook-database has stopped on {{ $labels.instance }}, so PostgreSQL would not start there after a reboot"
-          runbook_url: docs/on-call/database.md#the-watch-has-stopped
+          runbook_url: docs/on-call/servers.md#the-watch-has-stopped

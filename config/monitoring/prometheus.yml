@@ -1,5 +1,5 @@
 # Prometheus for a cluster on this machine, as `quorumbook up` starts it.
-# Remove the comment signs for the other programs that run. docs/exchange/cluster.md has all ports.
+# Remove the comment signs for the other programs that run. docs/reference/programs.md has all ports.
 # The jobs are generated from cluster/operations/deploy/programs.py.
 
 global:
@@ -32,7 +32,7 @@ scrape_configs:
 
   # - job_name: quorumbook-history
   #   static_configs:
-  #     - targets: ["127.0.0.1:7404", "127.0.0.1:9101", "127.0.0.1:7416"]
+  #     - targets: ["127.0.0.1:7404", "127.0.0.1:9101", "127.0.0.1:7416", "127.0.0.1:7418"]
 
   # - job_name: quorumbook-web
   #   static_configs:

@@ -1,4 +1,9 @@
-"""Answers calls with what two providers agree on. A third is asked only if they do not."""
+"""Answers calls with what two providers agree on. A third is asked only if they do not.
+
+Every call is compared, and not only the vault's inbox, because a provider could also hide a theft
+or have rewards paid twice. A slow provider is asked last, but never counts as down: one liar could
+then stop deposits although two honest providers answer.
+"""
 
 import time
 from collections import deque

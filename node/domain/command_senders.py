@@ -91,6 +91,9 @@ _SENDERS: Final[dict[int, int]] = {
     commands.APPROVAL_SET: ACCOUNT,
     commands.APPROVAL_END: ACCOUNT,
     commands.APPROVAL_TIGHTEN: ACCOUNT,
+    commands.EVENT_REOPEN: OPERATOR,
+    commands.EVENT_TIMES: OPERATOR,
+    commands.OUTCOME_ADD: OPERATOR,
     commands.WITHDRAWAL_TERMS_SET: OPERATOR,
     commands.SIGNATURES_REQUIRE: OPERATOR,
     commands.SIGNED: LEADER,
@@ -106,6 +109,13 @@ _SENDERS: Final[dict[int, int]] = {
     commands.RATE_SET: OPERATOR,
     commands.EVENT_CLOSE: OPERATOR,
     commands.EVENT_PROPOSE: OPERATOR,
+    commands.STAFF_APPOINT: OPERATOR,
+    commands.STAFF_LIMITS_SET: OPERATOR,
+    commands.MAKER_SET: OPERATOR,
+    commands.MAKER_FUND: OPERATOR,
+    commands.MAKER_PAUSE: OPERATOR,
+    commands.MARKETS_PROPOSE: OPERATOR,
+    commands.EVENT_CLARIFY: OPERATOR,
 }
 COMMAND_SENDERS: Final[list[int]] = [
     _SENDERS.get(kind, 0) for kind in range(commands.MAX_COMMAND + 1)
@@ -123,6 +133,9 @@ _SINCE: Final[dict[int, int]] = {
     commands.APPROVAL_SET: 3,
     commands.APPROVAL_END: 3,
     commands.APPROVAL_TIGHTEN: 3,
+    commands.EVENT_REOPEN: 9,
+    commands.EVENT_TIMES: 9,
+    commands.OUTCOME_ADD: 9,
     commands.WITHDRAWAL_TERMS_SET: 4,
     commands.SIGNATURES_REQUIRE: 4,
     commands.SIGNED: 4,
@@ -138,6 +151,13 @@ _SINCE: Final[dict[int, int]] = {
     commands.RATE_SET: 7,
     commands.EVENT_CLOSE: 9,
     commands.EVENT_PROPOSE: 9,
+    commands.STAFF_APPOINT: 9,
+    commands.STAFF_LIMITS_SET: 9,
+    commands.MAKER_SET: 9,
+    commands.MAKER_FUND: 9,
+    commands.MAKER_PAUSE: 9,
+    commands.MARKETS_PROPOSE: 9,
+    commands.EVENT_CLARIFY: 9,
 }
 COMMAND_SINCE: Final[list[int]] = [_SINCE.get(kind, 1) for kind in range(commands.MAX_COMMAND + 1)]
 """The first rules that have a command, by its number. Older rules reject it as unknown."""

@@ -82,6 +82,9 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.APPROVAL_SET: commands.APPROVAL_SET_SIZE,
     commands.APPROVAL_END: commands.APPROVAL_END_SIZE,
     commands.APPROVAL_TIGHTEN: commands.APPROVAL_TIGHTEN_SIZE,
+    commands.EVENT_REOPEN: commands.EVENT_REOPEN_SIZE,
+    commands.EVENT_TIMES: commands.EVENT_TIMES_SIZE,
+    commands.OUTCOME_ADD: commands.OUTCOME_NAME_SIZE,
     commands.WITHDRAWAL_TERMS_SET: commands.WITHDRAWAL_TERMS_SET_SIZE,
     commands.SIGNATURES_REQUIRE: commands.SIGNATURES_REQUIRE_SIZE,
     commands.SIGNED: commands.SIGNED_SIZE,
@@ -97,6 +100,13 @@ COMMAND_SIZES: Final[dict[int, int]] = {
     commands.RATE_SET: commands.RATE_SET_SIZE,
     commands.EVENT_CLOSE: commands.EVENT_CLOSE_SIZE,
     commands.EVENT_PROPOSE: commands.EVENT_PROPOSE_SIZE,
+    commands.STAFF_APPOINT: commands.STAFF_APPOINT_SIZE,
+    commands.STAFF_LIMITS_SET: commands.STAFF_LIMITS_SET_SIZE,
+    commands.MAKER_SET: commands.MAKER_SET_SIZE,
+    commands.MAKER_FUND: commands.MAKER_FUND_SIZE,
+    commands.MAKER_PAUSE: commands.MAKER_PAUSE_SIZE,
+    commands.MARKETS_PROPOSE: commands.MARKETS_PROPOSE_SIZE,
+    commands.EVENT_CLARIFY: commands.EVENT_CLARIFY_SIZE,
 }
 
 CLIENT_COMMAND_SIZES: Final[list[int]] = [

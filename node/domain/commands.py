@@ -341,6 +341,8 @@ OUTCOME_NAME_SIZE: Final = 88
 CONVERT: Final = 24
 """Turns NO of m outcomes of an exclusive event into (m - 1) USDC a share and YES of every other
 outcome.
+
+Since rules 9, outcomes that are settled at 0 are left out, except with a vault of version 1 or 2.
 """
 # As in FOR_ACCOUNT: account.
 CONVERT_EVENT: Final = 20  # i32
@@ -349,7 +351,10 @@ CONVERT_OUTCOMES: Final = 32  # bytes 128
 CONVERT_SIZE: Final = 160
 
 MERGE_OUTCOMES: Final = 25
-"""Turns YES of all outcomes of an exclusive event into 1 USDC a share."""
+"""Turns YES of all outcomes of an exclusive event into 1 USDC a share.
+
+It leaves out the same outcomes as CONVERT.
+"""
 # As in FOR_ACCOUNT: account.
 OUTCOMES_EVENT: Final = 20  # i32
 OUTCOMES_LOTS: Final = 24  # i64
@@ -378,7 +383,7 @@ EVENT_CLOSE_LAST_MARKET: Final = 20  # i32
 EVENT_CLOSE_SIZE: Final = 24
 
 EVENT_PROPOSE: Final = 119
-"""Proposes the results of all unsettled markets of a closed event, or of none.
+"""Closes an event and proposes the results of all its unsettled markets, or changes nothing.
 
 It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an exclusive event,
 all windows then end together.
@@ -694,6 +699,85 @@ HOUSE_SET_MOST_OPEN: Final = 36  # i32
 HOUSE_SET_SCHEDULE: Final = 40  # i32
 HOUSE_SET_SIZE: Final = 48
 
+STAFF_APPOINT: Final = 120
+"""Gives a person's key the role STAFF; `result` is the key's number. KEY_REVOKE ends it."""
+STAFF_APPOINT_PUBLIC_KEY: Final = 16  # bytes 32
+STAFF_APPOINT_NAME: Final = 48  # text 64
+STAFF_APPOINT_SIZE: Final = 112
+
+STAFF_LIMITS_SET: Final = 121
+"""Sets what all staff together may do in any 24 hours. Both limits are 0 at first."""
+STAFF_LIMITS_SET_COLLATERAL: Final = 16  # i64
+STAFF_LIMITS_SET_MAKER_BUDGET: Final = 24  # i64
+STAFF_LIMITS_SET_SIZE: Final = 32
+
+MAKER_SET: Final = 122
+"""Names the wallet of the exchange's own market maker, which follows MAKER_FUND and MAKER_PAUSE."""
+MAKER_SET_ADDRESS: Final = 16  # bytes 20
+MAKER_SET_SIZE: Final = 40
+
+MAKER_FUND: Final = 123
+"""Sets once where the exchange's maker starts in a market, and the most that it may lose there.
+
+No money moves.
+"""
+MAKER_FUND_MARKET: Final = 16  # i32
+MAKER_FUND_PRICE: Final = 20  # i32
+MAKER_FUND_LIQUIDITY: Final = 24  # i64
+MAKER_FUND_SIZE: Final = 32
+
+MAKER_PAUSE: Final = 124
+"""Takes the exchange's maker out of markets and cancels its orders there, or lets it quote
+again.
+"""
+MAKER_PAUSE_EVENT: Final = 16  # i32
+MAKER_PAUSE_MARKET: Final = 20  # i32
+MAKER_PAUSE_PAUSED: Final = 24  # i32
+MAKER_PAUSE_SIZE: Final = 32
+
+MARKETS_PROPOSE: Final = 125
+"""Closes some markets of an event and proposes one price for them, while the others go on.
+
+In an exclusive event, that eliminates outcomes: each is only halted and loses its orders, and
+closes when its result is final. Two named outcomes must remain.
+"""
+MARKETS_PROPOSE_EVENT: Final = 16  # i32
+MARKETS_PROPOSE_PRICE: Final = 20  # i32
+MARKETS_PROPOSE_EVIDENCE: Final = 24  # bytes 32
+MARKETS_PROPOSE_MARKETS: Final = 56  # bytes 160
+MARKETS_PROPOSE_WITHDRAWN: Final = 216  # bytes 48
+MARKETS_PROPOSE_SIZE: Final = 264
+
+EVENT_CLARIFY: Final = 126
+"""Adds a dated note to the rules.
+
+Markets that trade are halted, their orders are cancelled, and the exchange's maker is paused. An
+event may have 32 notes.
+"""
+EVENT_CLARIFY_EVENT: Final = 16  # i32
+EVENT_CLARIFY_MARKET: Final = 20  # i32
+EVENT_CLARIFY_TEXT_HASH: Final = 24  # bytes 32
+EVENT_CLARIFY_SIZE: Final = 56
+
+EVENT_REOPEN: Final = 100
+"""Opens every halted market of an event that has no proposed result. `result` is their number."""
+EVENT_REOPEN_EVENT: Final = 16  # i32
+EVENT_REOPEN_SIZE: Final = 24
+
+EVENT_TIMES: Final = 101
+"""Moves the close and the game's start of every market of an event that has not closed, or of
+none.
+"""
+EVENT_TIMES_EVENT: Final = 16  # i32
+EVENT_TIMES_LAST_MARKET: Final = 20  # i32
+EVENT_TIMES_CLOSES_AT: Final = 24  # i64
+EVENT_TIMES_STARTS_AT: Final = 32  # i64
+EVENT_TIMES_SIZE: Final = 40
+
+OUTCOME_ADD: Final = 102
+"""Names a placeholder, like OUTCOME_NAME, and opens it."""
+# As in OUTCOME_NAME: market, name.
+
 FRAME_LENGTH: Final = 0
 """Every frame begins with `length i32, type i16, flags i16`."""
 FRAME_TYPE: Final = 4
@@ -721,3 +805,6 @@ ORDER_TAGS: Final = 1_000_000
 """An order's tag is its expiry modulo this number."""
 MAX_RATE_FACTOR: Final = 1_000
 """The highest factor of RATE_SET."""
+
+MOST_NOTES: Final = 32
+"""The most notes that an event can have."""

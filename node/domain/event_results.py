@@ -1,4 +1,4 @@
-"""How EVENT_PROPOSE names the results of an event, for the engine and for those who vote on it."""
+"""How commands name the results of an event, for the engine and for those who vote on them."""
 
 from typing import Final
 
@@ -6,6 +6,21 @@ from quorumbook.node.domain.units import PRICE_SCALE
 
 WINNERS_SIZE: Final = 128
 """Bytes, for the 1,024 markets that an event can have."""
+LISTED_SIZE: Final = 160
+"""Bytes, for the 40 markets that a MARKETS_PROPOSE can give a result."""
+WITHDRAWN_SIZE: Final = 48
+
+
+def market_list(markets: list[int], size: int) -> bytes:
+    """Return a field of `size` bytes that lists markets, as in MARKETS_PROPOSE."""
+    listed = b"".join([market.to_bytes(4, "little") for market in sorted(markets)])
+    return listed + bytes(max(0, size - len(listed)))
+
+
+def listed_markets(field: bytes) -> list[int]:
+    """Return the numbers in such a field, without the zeros that fill it."""
+    numbers = [int.from_bytes(field[at : at + 4], "little") for at in range(0, len(field), 4)]
+    return [number for number in numbers if number != 0]
 
 
 def winner_bits(places: list[int]) -> bytes:

@@ -43,6 +43,7 @@ FILLED_LEAVES: Final = 72  # i64
 FILLED_FILL_ID: Final = 80  # i64
 FILLED_FEE: Final = 88  # i64
 FILLED_INTENT: Final = 96  # i16
+FILLED_LIMIT: Final = 98  # i16
 FILLED_LIQUIDITY: Final = 100  # i32
 FILLED_SIZE: Final = 104
 
@@ -127,6 +128,12 @@ OUTCOMES_MERGED_EVENT: Final = 40  # i32
 OUTCOMES_MERGED_LOTS: Final = 48  # i64
 OUTCOMES_MERGED_CASH_FREE: Final = 56  # i64
 OUTCOMES_MERGED_SIZE: Final = 64
+
+OUTCOMES_LEFT_OUT: Final = 185
+"""The next event converts or merges shares, but not those of these eliminated outcomes."""
+OUTCOMES_LEFT_OUT_EVENT: Final = 40  # i32
+OUTCOMES_LEFT_OUT_OUTCOMES: Final = 48  # bytes 128
+OUTCOMES_LEFT_OUT_SIZE: Final = 176
 
 TRANSFERRED: Final = 173
 """Cash was transferred from (above 0) or to (below 0) another account of the owner, `peer`."""
@@ -346,6 +353,12 @@ TAKER_DELAY_CHANGED: Final = 212
 TAKER_DELAY_CHANGED_DELAY: Final = 40  # i64
 TAKER_DELAY_CHANGED_SIZE: Final = 48
 
+CLARIFIED: Final = 213
+"""The rules of the market or of its event have a new note. The event's time is its date."""
+CLARIFIED_ABOUT: Final = 40  # i32
+CLARIFIED_TEXT_HASH: Final = 48  # bytes 32
+CLARIFIED_SIZE: Final = 80
+
 ACCOUNT_OPENED: Final = 224
 """An account was opened. `mode` is its `AccountMode`, `address` its owner."""
 ACCOUNT_OPENED_ACCOUNT: Final = 40  # i32
@@ -535,6 +548,7 @@ class EventType(IntEnum):
     PARLAY_DECLINED = PARLAY_DECLINED
     HOUSE_CHANGED = HOUSE_CHANGED
     RATE_CHANGED = RATE_CHANGED
+    OUTCOMES_LEFT_OUT = OUTCOMES_LEFT_OUT
     FILL = FILL
     DEPTH = DEPTH
     MARKET_STATE = MARKET_STATE
@@ -555,6 +569,7 @@ class EventType(IntEnum):
     MARKET_TERMS_SET = MARKET_TERMS_SET
     MARKET_ARCHIVED = MARKET_ARCHIVED
     TAKER_DELAY_CHANGED = TAKER_DELAY_CHANGED
+    CLARIFIED = CLARIFIED
     ACCOUNT_OPENED = ACCOUNT_OPENED
     EVENT_CREATED = EVENT_CREATED
     KEY_GRANTED = KEY_GRANTED

@@ -456,6 +456,92 @@ PARLAY_FINAL_PRICE: Final = 52  # i32
 PARLAY_LEGS: Final = 56  # bytes 64
 PARLAY_SIZE: Final = 120
 
+STAFF: Final = 69
+"""The limits of staff, what they have used of them, and the maker's wallet."""
+STAFF_COLLATERAL: Final = 0  # i64
+STAFF_MAKER_BUDGET: Final = 8  # i64
+STAFF_MAKER: Final = 16  # bytes 20
+STAFF_FUNDINGS_CHANGED: Final = 40  # i64
+STAFF_ACTS: Final = 48  # i64
+STAFF_DECIDED: Final = 56  # bytes 136
+STAFF_FUNDED: Final = 192  # bytes 136
+STAFF_SIZE: Final = 328
+
+STAFF_NAME: Final = 70
+"""The name of a person with the role STAFF. The record number is the key's."""
+STAFF_NAME_KEY: Final = 0  # i64
+STAFF_NAME_NAME: Final = 8  # text 64
+STAFF_NAME_SIZE: Final = 72
+
+STAFF_MARKET: Final = 71
+"""Who has halted a market of staff, and who has given its result.
+
+The record number is the market's.
+"""
+STAFF_MARKET_MARKET: Final = 0  # i32
+STAFF_MARKET_HALTED_BY: Final = 4  # i32
+STAFF_MARKET_KEY: Final = 8  # i32
+STAFF_MARKET_SECOND_KEY: Final = 12  # i32
+STAFF_MARKET_COUNTED: Final = 16  # i64
+STAFF_MARKET_COUNTED_AT: Final = 24  # i64
+STAFF_MARKET_SIZE: Final = 32
+
+STAFF_ACT: Final = 72
+"""Something that staff have done. The exchange keeps the newest 4,096."""
+STAFF_ACT_NUMBER: Final = 0  # i64
+STAFF_ACT_AT: Final = 8  # i64
+STAFF_ACT_LOG_INDEX: Final = 16  # i64
+STAFF_ACT_COMMAND: Final = 24  # i32
+STAFF_ACT_EVENT: Final = 28  # i32
+STAFF_ACT_MARKET: Final = 32  # i32
+STAFF_ACT_COUNT: Final = 36  # i32
+STAFF_ACT_KEY: Final = 40  # i32
+STAFF_ACT_SECOND_KEY: Final = 44  # i32
+STAFF_ACT_SIZE: Final = 48
+
+FUNDING: Final = 73
+"""How the exchange's maker quotes in a market. The record number is the market's."""
+FUNDING_MARKET: Final = 0  # i32
+FUNDING_EVENT: Final = 4  # i32
+FUNDING_PRICE: Final = 8  # i32
+FUNDING_PAUSED_BY: Final = 12  # i32
+FUNDING_LIQUIDITY: Final = 16  # i64
+FUNDING_SIZE: Final = 24
+
+NOTE: Final = 74
+"""A clarification of the rules. It stays when its event is archived."""
+NOTE_NUMBER: Final = 0  # i64
+NOTE_EVENT: Final = 8  # i32
+NOTE_MARKET: Final = 12  # i32
+NOTE_AT: Final = 16  # i64
+NOTE_TEXT_HASH: Final = 24  # bytes 32
+NOTE_SIZE: Final = 56
+
+# STAFF_LIMITS: What staff may do in any 24 hours, and what they have used of that, in micro-USDC.
+STAFF_LIMITS_COLLATERAL: Final = 0  # i64
+STAFF_LIMITS_DECIDED: Final = 8  # i64
+STAFF_LIMITS_MAKER_BUDGET: Final = 16  # i64
+STAFF_LIMITS_FUNDED: Final = 24  # i64
+STAFF_LIMITS_MAKER_CASH: Final = 32  # i64
+STAFF_LIMITS_SIZE: Final = 40
+
+# STAFF_MEMBER: A person who has, or had, the role STAFF.
+STAFF_MEMBER_KEY: Final = 0  # i32
+STAFF_MEMBER_STOPPED: Final = 4  # i32
+STAFF_MEMBER_REVOKED: Final = 8  # i32
+STAFF_MEMBER_PUBLIC_KEY: Final = 16  # bytes 32
+STAFF_MEMBER_NAME: Final = 48  # text 64
+STAFF_MEMBER_SIZE: Final = 112
+
+# STAFF_EVENT: An event that staff have listed, and that is not archived.
+STAFF_EVENT_EVENT: Final = 0  # i64
+STAFF_EVENT_SIZE: Final = 8
+
+# MAKER: The exchange's own market maker.
+MAKER_ADDRESS: Final = 0  # bytes 20
+MAKER_FUNDINGS_CHANGED: Final = 24  # i64
+MAKER_SIZE: Final = 32
+
 SESSION: Final = 9
 """A session of a client."""
 SESSION_NUMBER: Final = 0  # i32
@@ -659,6 +745,9 @@ VOTES_PER_KEY: Final = 256
 """The most votes of one operator that can wait."""
 VOTE_SECONDS: Final = 3_600
 """How long a vote waits."""
+
+MOST_STAFF_ACTS: Final = 4_096
+"""The STAFF_ACT records that the exchange keeps."""
 
 PAGE_SHIFT: Final = 6
 """A page holds 64 records."""

@@ -14,6 +14,7 @@ from quorumbook.node.domain.terms import (
     READER,
     REPLICA,
     RESOLVER,
+    STAFF,
     STOPPER,
     TRADER,
 )
@@ -28,6 +29,8 @@ LIMITED_OR_VOTE: Final = 4
 """One operator may send the limited forms. The others need a quorum."""
 APPROVED: Final = 5
 """Only with an approval by the wallet that owns the account."""
+AS_STAFF: Final = 6
+"""Only in events of staff, and some with a second person: see `markets.staff_powers`."""
 
 ROLE_BITS: Final = 4
 
@@ -48,6 +51,11 @@ _SET_UP: Final = Row({OPERATOR: YES, CREATOR: LIMITED}, {OPERATOR: LIMITED_OR_VO
 _GOVERN: Final = Row({OPERATOR: YES}, {OPERATOR: VOTE})
 _UNPROTECTED: Final = Row({OPERATOR: YES}, {OPERATOR: NO})
 _REPORT: Final = Row({REPLICA: YES}, {})
+
+
+def _with_staff(row: Row) -> Row:
+    return Row(row.cells | {STAFF: AS_STAFF}, row.protected)
+
 
 ROWS: Final[dict[int, Row]] = {
     # Orders and shares.
@@ -90,35 +98,47 @@ ROWS: Final[dict[int, Row]] = {
     commands.STOP: Row({TRADER: YES, OPERATOR: YES, STOPPER: LIMITED}, {OPERATOR: LIMITED_OR_VOTE}),
     commands.STOP_LIFT: Row({TRADER: YES, OPERATOR: YES}, {OPERATOR: VOTE}),
     commands.PAUSE: Row({OPERATOR: YES, STOPPER: LIMITED}, {OPERATOR: LIMITED_OR_VOTE}),
-    commands.MARKET_HALT: Row({OPERATOR: YES, STOPPER: YES}, {}),
+    commands.MARKET_HALT: _with_staff(Row({OPERATOR: YES, STOPPER: YES}, {})),
     # New markets.
     commands.EVENT_CREATE: _CREATE,
     commands.MARKET_CREATE: _CREATE,
-    commands.EVENT_CREATE_ONCE: _CREATE,
-    commands.MARKET_CREATE_ONCE: _CREATE,
-    commands.MARKET_TERMS: _SET_UP,
+    commands.EVENT_CREATE_ONCE: _with_staff(_CREATE),
+    commands.MARKET_CREATE_ONCE: _with_staff(_CREATE),
+    commands.MARKET_TERMS: _with_staff(_SET_UP),
     commands.SCHEDULE_CREATE: _CREATE,
     commands.SCHEDULE_ASSIGN: _SET_UP,
-    commands.GRID_SET: _SET_UP,
+    commands.GRID_SET: _with_staff(_SET_UP),
     commands.GUARDS_SET: _SET_UP,
-    commands.TAKER_DELAY_SET: _SET_UP,
+    commands.TAKER_DELAY_SET: _with_staff(_SET_UP),
     commands.AUCTION_CALL: _SET_UP,
-    commands.MARKET_TIMES: _SET_UP,
-    commands.MARKET_OPEN: _SET_UP,
+    commands.MARKET_TIMES: _with_staff(_SET_UP),
+    commands.MARKET_OPEN: _with_staff(_SET_UP),
     # Results.
     commands.ATTEST: Row({RESOLVER: YES, OPERATOR: YES}, {}),
     commands.ATTEST_WITH_TERMS: Row({RESOLVER: YES, OPERATOR: YES}, {}),
-    commands.DISPUTE: Row({RESOLVER: YES, OPERATOR: YES, STOPPER: YES}, {}),
+    commands.DISPUTE: _with_staff(Row({RESOLVER: YES, OPERATOR: YES, STOPPER: YES}, {})),
     commands.OUTCOME_NAME: _GOVERN,
-    commands.MARKET_CLOSE: _GOVERN,
+    commands.MARKET_CLOSE: _with_staff(_GOVERN),
     commands.MARKET_RESOLVE: _GOVERN,
     commands.MARKET_VOID: _GOVERN,
     commands.EVENT_RESOLVE: _GOVERN,
-    commands.EVENT_CLOSE: _GOVERN,
-    commands.EVENT_PROPOSE: _GOVERN,
+    commands.EVENT_CLOSE: _with_staff(_GOVERN),
+    commands.EVENT_PROPOSE: _with_staff(_GOVERN),
     commands.PROPOSE: _GOVERN,
     commands.DECIDE: _GOVERN,
+    commands.MARKETS_PROPOSE: _with_staff(_GOVERN),
+    # Changes of an event that trades.
+    commands.EVENT_CLARIFY: _with_staff(_GOVERN),
+    commands.EVENT_REOPEN: _with_staff(_GOVERN),
+    commands.EVENT_TIMES: _with_staff(_GOVERN),
+    commands.OUTCOME_ADD: _with_staff(_GOVERN),
+    # The exchange's maker.
+    commands.MAKER_SET: _GOVERN,
+    commands.MAKER_FUND: _with_staff(_CREATE),
+    commands.MAKER_PAUSE: _with_staff(Row({OPERATOR: YES}, {})),
     # The exchange itself.
+    commands.STAFF_APPOINT: _GOVERN,
+    commands.STAFF_LIMITS_SET: _GOVERN,
     commands.KEY_GRANT: _GOVERN,
     commands.KEY_REVOKE: _GOVERN,
     commands.CONFIGURE: _GOVERN,
@@ -130,7 +150,7 @@ ROWS: Final[dict[int, Row]] = {
     commands.LATE_LIMIT_SET: _GOVERN,
     commands.PROTECT: Row({OPERATOR: VOTE}, {}),
     commands.SIGNATURES_REQUIRE: Row({OPERATOR: VOTE}, {}),
-    commands.VOTES_WITHDRAW: Row({OPERATOR: YES}, {}),
+    commands.VOTES_WITHDRAW: Row({OPERATOR: YES, STAFF: YES}, {}),
     commands.CHECKPOINT: Row({OPERATOR: YES}, {}),
     # It would give a key to an address whose owner deposits later.
     commands.ACCOUNT_OPEN: _UNPROTECTED,

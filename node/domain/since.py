@@ -135,3 +135,9 @@ SILENT_SETTLERS_STOP_ORDERS: Final = 9
 """Orders are refused when no settler has reported for two days."""
 FALLBACK_PRICES: Final = 9
 """Pieces for a vault of revision 3 have the prices that it pays for open markets once frozen."""
+STAFF: Final = 9
+"""Market staff run the events that they list. The log has notes, and the terms of the maker."""
+ELIMINATIONS: Final = 9
+"""An outcome can lose while the others trade, and conversions and merges go on among those."""
+FILLS_NAME_THE_LIMIT: Final = 9
+"""ORDER_FILLED has the order's limit, which no other event has if the order fills at once."""

@@ -187,6 +187,7 @@ REPLICA: Final = 5
 READER: Final = 6
 STOPPER: Final = 7
 CREATOR: Final = 8
+STAFF: Final = 9
 
 
 class Role(IntEnum):
@@ -197,7 +198,8 @@ class Role(IntEnum):
     only reports of a replica's settler about the vault, and signatures of batches.
 
     Since rules 3, READER: reads everything and sends nothing. STOPPER: stops trading and lifts
-    nothing. CREATOR: creates markets and sets them up. `role_table` has the details.
+    nothing. CREATOR: creates markets and sets them up. Since rules 9, STAFF: runs the markets that
+    staff have listed. `role_table` has the details.
     """
 
     TRADER = TRADER
@@ -208,6 +210,7 @@ class Role(IntEnum):
     READER = READER
     STOPPER = STOPPER
     CREATOR = CREATOR
+    STAFF = STAFF
 
 
 TRANSFER: Final = 1

@@ -11,8 +11,10 @@ from quorumbook.node.domain import since
 from quorumbook.node.domain.terms import (
     CLOSE_BY_GAME,
     CLOSE_BY_GRID,
+    CLOSE_BY_HALT,
     CLOSE_BY_MARKET,
     CLOSE_BY_MARKET_STOP,
+    HALTED,
     IOC,
     PAUSE_ACCOUNT,
 )
@@ -158,7 +160,8 @@ def process_market_of_account(
 def process_market(state: State, job: BackgroundJob, market: Market, budget: i64) -> i64:
     """Process up to `budget` items of a job on a whole market; return the rest of the budget."""
     if job.kind == CLOSE_MARKET:
-        return process_book(state, market, CLOSE_BY_MARKET, close_waiting_in(state, market, budget))
+        reason: i64 = CLOSE_BY_HALT if market.state == HALTED else CLOSE_BY_MARKET
+        return process_book(state, market, reason, close_waiting_in(state, market, budget))
     if job.kind == CANCEL_AT_GAME_START:
         return process_game_start(state, job, market, budget)
     if job.kind == UNCROSS_MARKET:

@@ -20,31 +20,35 @@ from quorumbook.node.engine.accounts import (
     keys,
 )
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
-from quorumbook.node.engine.authority import limited_commands, protection, votes
+from quorumbook.node.engine.authority import limited_commands, protection, staff_limits, votes
 from quorumbook.node.engine.markets import (
     attestations,
     auction,
     complete_sets,
     creation,
+    event_commands,
     lifecycle,
+    maker_terms,
     market_terms,
     opening,
     outcome_conversion,
     outcomes,
     payouts,
     resolution,
+    staff_powers,
     trading_hours,
     trading_rules,
-    whole_event,
 )
+from quorumbook.node.engine.markets.whole_event import Deciders
 from quorumbook.node.engine.matching import circuit_breaker, order_groups
 from quorumbook.node.engine.orders import cancel, quote
 from quorumbook.node.engine.orders.amend import amend
 from quorumbook.node.engine.orders.approved_commands import check_approved, find_approval
-from quorumbook.node.engine.orders.cancel_all import cancel_all
+from quorumbook.node.engine.orders.cancel_all import cancel_all, cancel_makers_orders
 from quorumbook.node.engine.orders.place import place
 from quorumbook.node.engine.orders.replace import replace
 from quorumbook.node.engine.parlays import house, offers
+from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
@@ -95,6 +99,8 @@ class Dispatcher:
             return Code.KEY_STOPPED
         if cell == role_table.VOTE:
             return self.vote(kind, key, frame, offset)
+        if cell == role_table.AS_STAFF:
+            return self.act_as_staff(kind, key, frame, offset)
         code = limited_commands.check_limited(self.state, key, kind, frame, offset)
         if cell == role_table.LIMITED_OR_VOTE and limited_commands.needs_quorum(code):
             return self.vote(kind, key, frame, offset)
@@ -154,22 +160,113 @@ class Dispatcher:
         if kind == layout.ATTEST or kind == layout.ATTEST_WITH_TERMS:
             code = attestations.check_origin(self.state, key, kind, frame, offset)
             return resolution.attest(self.state, frame, offset) if code is Code.OK else code
-        return self.administer(kind, key, frame, offset)
+        code = self.administer(kind, key, frame, offset)
+        if code is Code.OK and staff_powers.may_take_two(kind):  # Staff may have voted for it.
+            votes.use_up(self.state, kind, votes.body_of(frame, offset), code)
+        return code
 
     def vote(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
-        """Count an operator's vote for a command, and execute it if the quorum is complete."""
+        """Count an operator's vote for a command, and execute it if the quorum is complete.
+
+        Without a quorum, the operator can still be the second person for a member of staff.
+        """
         state = self.state
-        if kind == layout.EVENT_CLOSE:
-            code = whole_event.check_close(state, frame, offset)
-        elif kind == layout.EVENT_PROPOSE:
-            code = whole_event.check_proposal(state, frame, offset)
+        if kind in event_commands.KINDS:
+            code = event_commands.check(state, kind, frame, offset)
         else:
             code = protection.check_vote(state, kind, frame, offset)
-        if code is Code.OK:
-            code = votes.cast(state, key, kind, frame, offset, self.result)
+        if code is not Code.OK:
+            return code
+        body = votes.body_of(frame, offset)
+        voters = votes.other_voters(state, key, kind, body)
+        staff = [voter for voter in voters if voter.role == terms.STAFF]
+        lacks_quorum = len(voters) - len(staff) + 1 < state.protection.quorum
+        helps_staff = len(staff) > 0 and lacks_quorum
+        if helps_staff and staff_powers.check_together(state, kind, frame, offset) is Code.OK:
+            return self.act_together(kind, staff[0], key, frame, offset)
+        code = votes.cast(state, key, kind, frame, offset, self.result)
         if code is Code.OK:
             code = self.administer(kind, key, frame, offset)
-            votes.use_up(state, kind, votes.body_of(frame, offset), code)
+            votes.use_up(state, kind, body, code)
+        return code
+
+    def act_as_staff(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
+        """Execute a command of one member of staff, or keep it until a second person agrees."""
+        state = self.state
+        if staff_powers.needs_two(state, kind, frame, offset):
+            code = staff_powers.check_together(state, kind, frame, offset)
+            if code is not Code.OK:
+                return code
+            voters = votes.other_voters(state, key, kind, votes.body_of(frame, offset))
+            if len(voters) == 0:
+                return votes.store(state, key, kind, frame, offset, 1, self.result)
+            return self.act_together(kind, key, voters[0], frame, offset)
+        code = staff_powers.check_alone(state, key, kind, frame, offset)
+        if code is Code.OK and kind == layout.DISPUTE:
+            code = resolution.dispute(state, key, frame, offset)
+        elif code is Code.OK:
+            code = self.administer(kind, key, frame, offset)
+        if code is Code.OK and kind not in staff_powers.SET_UP:
+            self.record_act(kind, key.number, 0, frame, offset)
+        return code
+
+    def act_together(self, kind: i64, staff: Key, second: Key, frame: bytes, offset: i64) -> Code:
+        """Execute what a member of staff and a second person agree on, once it is checked."""
+        if kind in event_commands.KINDS:
+            code = self.change_event(kind, Deciders(staff.number, second.number), frame, offset)
+        else:
+            code = self.administer(kind, staff, frame, offset)
+        votes.use_up(self.state, kind, votes.body_of(frame, offset), code)
+        if code is Code.OK:
+            self.record_act(kind, staff.number, second.number, frame, offset)
+        return code
+
+    def record_act(self, kind: i64, key: i64, second_key: i64, frame: bytes, offset: i64) -> None:
+        """Keep who has sent a command of staff that has succeeded."""
+        state, result = self.state, self.result
+        if kind == layout.EVENT_CREATE_ONCE:
+            if result.filled == 0:
+                staff_limits.record_act(state, kind, result.value, 0, key, 0)
+        elif kind == layout.MARKET_CREATE_ONCE:
+            if result.filled == 0:
+                number = i32_at(frame, offset + layout.MARKET_CREATE_EVENT)
+                staff_limits.record_act(state, kind, number, result.value, key, 0)
+        else:
+            event = staff_powers.event_of(state, kind, frame, offset)
+            market = staff_powers.market_of(state, kind, frame, offset)
+            assert event is not None
+            number = 0 if market is None else market.number
+            staff_limits.record_act(state, kind, event.number, number, key, second_key)
+
+    def change_event(self, kind: i64, deciders: Deciders, frame: bytes, offset: i64) -> Code:
+        """Execute a command for several markets of an event."""
+        state = self.state
+        code = event_commands.execute(state, kind, deciders, frame, offset, self.result)
+        if code is Code.OK and kind == layout.MARKETS_PROPOSE:
+            event = staff_powers.event_of(state, kind, frame, offset)
+            assert event is not None
+            if event.is_exclusive:  # An elimination changes the price of every other outcome.
+                cancel_makers_orders(state, event.markets)
+        return code
+
+    def halt_market(self, key: Key, frame: bytes, offset: i64) -> Code:
+        """Halt a market. Staff do that first when an outcome is eliminated."""
+        state = self.state
+        code = lifecycle.halt_market(state, key.number, frame, offset)
+        market = staff_powers.market_of(state, layout.MARKET_HALT, frame, offset)
+        if code is Code.OK and market is not None and market.event.is_of_staff:
+            cancel_makers_orders(state, market.pool())
+        return code
+
+    def pause_maker(self, key: Key, frame: bytes, offset: i64) -> Code:
+        """Take the exchange's maker out of markets at once, or let it quote again."""
+        state = self.state
+        code = maker_terms.set_pause(state, key, frame, offset)
+        event = staff_powers.event_of(state, layout.MAKER_PAUSE, frame, offset)
+        is_paused = i32_at(frame, offset + layout.MAKER_PAUSE_PAUSED) == 1
+        if code is Code.OK and event is not None and is_paused:
+            number = i32_at(frame, offset + layout.MAKER_PAUSE_MARKET)
+            cancel_makers_orders(state, maker_terms.markets_meant(state, event, number))
         return code
 
     def act_for_account(
@@ -304,7 +401,7 @@ class Dispatcher:
         elif kind == layout.PAUSE:
             code = trading_pauses.set_pause(state, frame, offset)
         else:
-            code = lifecycle.halt_market(state, frame, offset)
+            code = self.halt_market(key, frame, offset)
         if code is Code.OK and kill_switch.stops_for_venue(key):
             cancel_restricted(state)
         return votes.forget_older(state, kind, frame, offset, code)
@@ -344,9 +441,9 @@ class Dispatcher:
         if kind == layout.MARKET_CREATE:
             return creation.create_market(state, frame, offset, result)
         if kind == layout.EVENT_CREATE_ONCE:
-            return creation.create_event_once(state, frame, offset, result)
+            return creation.create_event_once(state, key, frame, offset, result)
         if kind == layout.MARKET_CREATE_ONCE:
-            return creation.create_market_once(state, frame, offset, result)
+            return creation.create_market_once(state, key, frame, offset, result)
         if kind == layout.MARKET_TERMS:
             return market_terms.set_terms(state, frame, offset)
         if kind == layout.SCHEDULE_CREATE:
@@ -398,10 +495,18 @@ class Dispatcher:
             return lifecycle.void_market(state, frame, offset)
         if kind == layout.EVENT_RESOLVE:
             return outcomes.resolve_event(state, frame, offset)
-        if kind == layout.EVENT_CLOSE:
-            return whole_event.close_event(state, frame, offset, result)
-        if kind == layout.EVENT_PROPOSE:
-            return whole_event.propose_event(state, key, frame, offset)
+        if kind in event_commands.KINDS:
+            return self.change_event(kind, Deciders(key.number, 0), frame, offset)
+        if kind == layout.STAFF_APPOINT:
+            return staff_limits.appoint(state, frame, offset, result)
+        if kind == layout.STAFF_LIMITS_SET:
+            return staff_limits.set_limits(state, frame, offset)
+        if kind == layout.MAKER_SET:
+            return maker_terms.set_maker(state, frame, offset)
+        if kind == layout.MAKER_FUND:
+            return maker_terms.fund(state, key, frame, offset)
+        if kind == layout.MAKER_PAUSE:
+            return self.pause_maker(key, frame, offset)
         if kind == layout.PROPOSE:
             return resolution.propose(state, frame, offset)
         require(kind == layout.DECIDE, "an operator's command without a handler")

@@ -4,6 +4,9 @@ The engine mostly waits for memory, because each record leads to the next. So a 
 steps while the commands before it run, and each step reads what the step before has asked for.
 A large state gets more steps, because even its markets do not stay in the processor's caches.
 The commands are not checked yet, and the state changes meanwhile. A wrong guess only costs time.
+
+C code only issues the prefetch instructions. A prefetcher in C would parse clients' frames without
+bounds checks.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 Round robin alone is not enough. A flood would still fill every log entry and keep all nodes busy,
 so each order of the others would wait for several full entries. An owner that is alone, or only
 among other pipelining clients, is not slowed down.
+
+A cancel of a missing order costs the nodes the same whatever the reply is, so only the gateway can
+keep a flood of them out of the log.
 """
 
 from __future__ import annotations

@@ -813,7 +813,8 @@ class CommandEncoders(FrameBuffer):
         """Write the command CONVERT.
 
         Turns NO of m outcomes of an exclusive event into (m - 1) USDC a share and YES of every
-        other outcome.
+        other outcome. Since rules 9, outcomes that are settled at 0 are left out, except with a
+        vault of version 1 or 2.
 
         - `account`: account that the command is for
         - `event`: number of the event
@@ -831,7 +832,8 @@ class CommandEncoders(FrameBuffer):
     def merge_outcomes(self, account: i64, event: i64, lots: i64) -> None:
         """Write the command MERGE_OUTCOMES.
 
-        Turns YES of all outcomes of an exclusive event into 1 USDC a share.
+        Turns YES of all outcomes of an exclusive event into 1 USDC a share. It leaves out the same
+        outcomes as CONVERT.
 
         - `account`: account that the command is for
         - `event`: number of the event
@@ -895,9 +897,9 @@ class CommandEncoders(FrameBuffer):
     ) -> None:
         """Write the command EVENT_PROPOSE.
 
-        Proposes the results of all unsettled markets of a closed event, or of none. It replaces
-        proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an exclusive event, all
-        windows then end together.
+        Closes an event and proposes the results of all its unsettled markets, or changes nothing.
+        It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an
+        exclusive event, all windows then end together.
 
         - `event`: number of the event
         - `last_market`: highest number of its unsettled markets
@@ -1150,7 +1152,8 @@ class CommandEncoders(FrameBuffer):
         - `exclusive`: 0 independent markets; 1 exclusive: one market wins; 2 augmented: exclusive,
           the first market is Other, and others can be named later
         - `name`: the name in UTF-8
-        - `key`: above 0; no two events ever have the same
+        - `key`: above 0; no two events ever have the same. The exchange stores a key of staff
+          negated, so staff cannot take a key from others
         """
         out = self._begin(commands.EVENT_CREATE_ONCE_SIZE, commands.EVENT_CREATE_ONCE)
         write_i32_le(out, as_i32(exclusive))
@@ -1178,7 +1181,7 @@ class CommandEncoders(FrameBuffer):
           `fee_bps`
         - `maker_fee_bps`: maker fee, likewise
         - `name`: the name in UTF-8
-        - `key`: above 0; no two markets ever have the same
+        - `key`: above 0; no two markets ever have the same. A key of staff is stored negated
         """
         out = self._begin(commands.MARKET_CREATE_ONCE_SIZE, commands.MARKET_CREATE_ONCE)
         write_i32_le(out, as_i32(event))
@@ -1501,3 +1504,168 @@ class CommandEncoders(FrameBuffer):
         write_i64_le(out, posted)
         write_i64_le(out, safe)
         write_i64_le(out, final)
+
+    def staff_appoint(self, public_key: bytes, name: str) -> None:
+        """Write the command STAFF_APPOINT.
+
+        Gives a person's key the role STAFF; `result` is the key's number. KEY_REVOKE ends it.
+
+        - `public_key`: Ed25519 key
+        - `name`: the person's name in UTF-8
+        """
+        assert len(public_key) == 32
+        out = self._begin(commands.STAFF_APPOINT_SIZE, commands.STAFF_APPOINT)
+        out.write(public_key)
+        out.write(pad_name(name))
+
+    def staff_limits_set(self, collateral: i64, maker_budget: i64) -> None:
+        """Write the command STAFF_LIMITS_SET.
+
+        Sets what all staff together may do in any 24 hours. Both limits are 0 at first.
+
+        - `collateral`: micro-USDC of collateral in the markets whose results they give; an
+          exclusive event counts once, with all its collateral
+        - `maker_budget`: micro-USDC of liquidity that they give with MAKER_FUND
+        """
+        out = self._begin(commands.STAFF_LIMITS_SET_SIZE, commands.STAFF_LIMITS_SET)
+        write_i64_le(out, collateral)
+        write_i64_le(out, maker_budget)
+
+    def maker_set(self, address: bytes) -> None:
+        """Write the command MAKER_SET.
+
+        Names the wallet of the exchange's own market maker, which follows MAKER_FUND and
+        MAKER_PAUSE.
+
+        - `address`: address of the wallet; it needs no account yet
+        """
+        assert len(address) == 20
+        out = self._begin(commands.MAKER_SET_SIZE, commands.MAKER_SET)
+        out.write(address)
+        write_i32_le(out, 0)
+
+    def maker_fund(self, market: i64, price: i64, liquidity: i64) -> None:
+        """Write the command MAKER_FUND.
+
+        Sets once where the exchange's maker starts in a market, and the most that it may lose
+        there. No money moves.
+
+        - `market`: a market that has not closed
+        - `price`: starting price of YES, 1 to 9,999
+        - `liquidity`: the most that the maker may lose, in micro-USDC
+        """
+        out = self._begin(commands.MAKER_FUND_SIZE, commands.MAKER_FUND)
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, as_i32(price))
+        write_i64_le(out, liquidity)
+
+    def maker_pause(self, event: i64, market: i64, paused: i64) -> None:
+        """Write the command MAKER_PAUSE.
+
+        Takes the exchange's maker out of markets and cancels its orders there, or lets it quote
+        again.
+
+        - `event`: number of the event
+        - `market`: one of its markets, or 0 for all; in an exclusive event it always covers all
+        - `paused`: 1 takes the maker out, and 0 lets it quote
+        """
+        out = self._begin(commands.MAKER_PAUSE_SIZE, commands.MAKER_PAUSE)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, as_i32(paused))
+        write_i32_le(out, 0)
+
+    def markets_propose(
+        self,
+        event: i64,
+        price: i64,
+        evidence: bytes,
+        markets: bytes,
+        withdrawn: bytes,
+    ) -> None:
+        """Write the command MARKETS_PROPOSE.
+
+        Closes some markets of an event and proposes one price for them, while the others go on. In
+        an exclusive event, that eliminates outcomes: each is only halted and loses its orders, and
+        closes when its result is final. Two named outcomes must remain.
+
+        - `event`: number of the event
+        - `price`: price of YES; 0 in an exclusive event
+        - `evidence`: hash of the evidence
+        - `markets`: up to 40 markets, each an i32, in rising order and filled with zeros
+        - `withdrawn`: likewise up to 12 eliminated outcomes whose result is not final; they lose
+          it, and trade again unless they have closed
+        """
+        assert len(evidence) == 32
+        assert len(markets) == 160
+        assert len(withdrawn) == 48
+        out = self._begin(commands.MARKETS_PROPOSE_SIZE, commands.MARKETS_PROPOSE)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(price))
+        out.write(evidence)
+        out.write(markets)
+        out.write(withdrawn)
+
+    def event_clarify(self, event: i64, market: i64, text_hash: bytes) -> None:
+        """Write the command EVENT_CLARIFY.
+
+        Adds a dated note to the rules. Markets that trade are halted, their orders are cancelled,
+        and the exchange's maker is paused. An event may have 32 notes.
+
+        - `event`: number of the event
+        - `market`: the market that the note is about, or 0 for all; in an exclusive event, all are
+          halted
+        - `text_hash`: SHA-256 of the note's text
+        """
+        assert len(text_hash) == 32
+        out = self._begin(commands.EVENT_CLARIFY_SIZE, commands.EVENT_CLARIFY)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(market))
+        out.write(text_hash)
+
+    def event_reopen(self, event: i64) -> None:
+        """Write the command EVENT_REOPEN.
+
+        Opens every halted market of an event that has no proposed result. `result` is their number.
+
+        - `event`: number of the event
+        """
+        out = self._begin(commands.EVENT_REOPEN_SIZE, commands.EVENT_REOPEN)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, 0)
+
+    def event_times(
+        self,
+        event: i64,
+        last_market: i64,
+        closes_at_ns: i64,
+        starts_at_ns: i64,
+    ) -> None:
+        """Write the command EVENT_TIMES.
+
+        Moves the close and the game's start of every market of an event that has not closed, or of
+        none.
+
+        - `event`: number of the event
+        - `last_market`: as in EVENT_CLOSE
+        - `closes_at_ns`: as in MARKET_TIMES
+        - `starts_at_ns`: as in MARKET_TIMES
+        """
+        out = self._begin(commands.EVENT_TIMES_SIZE, commands.EVENT_TIMES)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(last_market))
+        write_i64_le(out, closes_at_ns)
+        write_i64_le(out, starts_at_ns)
+
+    def outcome_add(self, market: i64, name: str) -> None:
+        """Write the command OUTCOME_ADD.
+
+        Names a placeholder, like OUTCOME_NAME, and opens it.
+
+        - `market`: number of the market
+        - `name`: the name in UTF-8
+        """
+        out = self._begin(commands.OUTCOME_NAME_SIZE, commands.OUTCOME_ADD)
+        write_i32_le(out, as_i32(market))
+        write_i32_le(out, 0)
+        out.write(pad_name(name))

@@ -3,30 +3,39 @@
 They may be a quarter of the node's state. So beyond the first megabyte they go to a file in memory
 and not on the heap: the process that writes the snapshot can read that file, and the system gets
 its memory back afterwards.
+
+The file consists of runs of pages. Each has a table with its keys and sizes before the values, so
+that neither side loops over the pages in Python to write or to find them.
 """
 
 import ctypes
-import heapq
 import os
 import struct
 import tempfile
 import weakref
-from collections.abc import Iterable, Iterator
-from itertools import islice
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from itertools import accumulate
+from operator import itemgetter
 from typing import Final
+
+import msgspec
 
 from quorumbook.node.storage.work_pacer import WorkPacer
 
 _HEAP_BYTES: Final = 1 << 20
-_READ_BYTES: Final = 1 << 20
 _FREE_BYTES: Final = 4 << 20
-_SORTED_AT_ONCE: Final = 2_048
-"""Sorting all keys in one call would take a core for tenths of a second, without any rest."""
-_SIZES: Final = struct.Struct("<II")
+_SHARED_KEY_BYTES: Final = 9
+"""Keys that begin with the same bytes, at most 256, are sorted together. Sorting all in one call
+would take a core for tenths of a second, without any rest."""
+_TABLE_SIZE: Final = struct.Struct("<I")
+_TABLE: Final = msgspec.msgpack.Decoder(tuple[list[bytes], list[int]])
 _URGENT: Final = b"\1"
 _FIRST_PAGE: Final = len(_URGENT)
 """The first byte of the file says whether the snapshot is urgent, so that both processes see it."""
 _MFD_CLOEXEC: Final = 1
+_Place = tuple[bytes, int, int]
+"""The key of a page, with the size and the offset of its value."""
 
 
 class ChangedPages:
@@ -52,14 +61,14 @@ class ChangedPages:
         self.descriptor = descriptor
         weakref.finalize(self, os.close, descriptor)
 
-    def extend(self, changes: Iterable[tuple[bytes, bytes]]) -> None:
+    def extend(self, changes: Collection[tuple[bytes, bytes]]) -> None:
         """Add `changes`. Raises OSError if there is too little memory."""
         if self.descriptor is not None:
             self._append(self.descriptor, changes)
             return
         for key, value in changes:
             self._on_heap.append((key, value))
-            self.size += _SIZES.size + len(key) + len(value)
+            self.size += len(key) + len(value)
         if self.size > _HEAP_BYTES:
             descriptor = _create_memory_file()
             self._own(descriptor)
@@ -67,11 +76,10 @@ class ChangedPages:
             pages, self._on_heap, self.size = self._on_heap, [], 0
             self._append(descriptor, pages)
 
-    def _append(self, descriptor: int, changes: Iterable[tuple[bytes, bytes]]) -> None:
-        parts: list[bytes] = []
-        for key, value in changes:
-            parts += (_SIZES.pack(len(key), len(value)), key, value)
-        rest = memoryview(b"".join(parts))
+    def _append(self, descriptor: int, changes: Collection[tuple[bytes, bytes]]) -> None:
+        keys, values = list(map(itemgetter(0), changes)), list(map(itemgetter(1), changes))
+        table = msgspec.msgpack.encode((keys, list(map(len, values))))
+        rest = memoryview(b"".join([_TABLE_SIZE.pack(len(table)), table, *values]))
         while rest:
             written = os.pwrite(descriptor, rest, _FIRST_PAGE + self.size)
             self.size += written
@@ -94,23 +102,25 @@ class ChangedPages:
         if self.descriptor is None:
             yield from sorted(self._on_heap)
             return
-        places, runs = self._places(self.descriptor), []
-        while run := sorted(islice(places, _SORTED_AT_ONCE)):
-            runs.append(run)
-        for key, offset, size in heapq.merge(*runs):
-            yield key, os.pread(self.descriptor, size, offset)
+        neighbours: defaultdict[bytes, list[_Place]] = defaultdict(list)
+        for run in self._runs(self.descriptor):
+            for place in run:
+                neighbours[place[0][:_SHARED_KEY_BYTES]].append(place)
             self.rest()
-
-    def _places(self, descriptor: int) -> Iterator[tuple[bytes, int, int]]:
-        """Yield the key of each page, with the offset and the size of its value."""
-        with open(descriptor, "rb", _READ_BYTES, closefd=False) as file:
-            offset = file.seek(_FIRST_PAGE)
-            while sizes := file.read(_SIZES.size):
-                key_size, value_size = _SIZES.unpack(sizes)
-                offset += _SIZES.size + key_size
-                yield file.read(key_size), offset, value_size
-                offset = file.seek(offset + value_size)
+        for beginning in sorted(neighbours):
+            for key, size, offset in sorted(neighbours.pop(beginning), key=itemgetter(0)):
+                yield key, os.pread(self.descriptor, size, offset)
                 self.rest()
+
+    def _runs(self, descriptor: int) -> Iterator[Iterator[_Place]]:
+        """Yield the places of the pages in each run."""
+        offset = _FIRST_PAGE
+        while header := os.pread(descriptor, _TABLE_SIZE.size, offset):
+            (table_size,) = _TABLE_SIZE.unpack(header)
+            offset += _TABLE_SIZE.size
+            keys, sizes = _TABLE.decode(os.pread(descriptor, table_size, offset))
+            *offsets, offset = accumulate(sizes, initial=offset + table_size)
+            yield zip(keys, sizes, offsets, strict=True)
 
     def release(self) -> None:
         """Free the pages in steps. That takes a while, so it is not for the event loop."""

@@ -1,6 +1,9 @@
 """Whether a node that starts has room for its journal: else it would end with its first commands.
 
 Past events are the first to go for it.
+
+The journal has a reserve on the disk. LMDB never shrinks its file, and all nodes take snapshots at
+the same log index, so one full disk would usually mean three.
 """
 
 import shutil

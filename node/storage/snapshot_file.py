@@ -155,6 +155,18 @@ def compact(environment: lmdb.Environment, target: Path) -> None:
         os.close(descriptor)
 
 
+def release_older_snapshot(environment: lmdb.Environment) -> None:
+    """Let the next commit reuse the space of the snapshot before the current one.
+
+    LMDB keeps all that its last two roots refer to. A large commit replaces nearly every page, so
+    the file would hold three snapshots, and each seal reads all of it. After this small commit,
+    both roots have the current snapshot.
+    """
+    with environment.begin(write=True) as transaction:
+        if (record := transaction.get(META_KEY)) is not None:
+            transaction.put(META_KEY, record)
+
+
 def write_snapshot(
     transaction: "lmdb.Transaction[bytes]",
     changes: Iterable[tuple[bytes, bytes]],

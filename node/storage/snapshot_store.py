@@ -45,6 +45,7 @@ from quorumbook.node.storage.snapshot_file import (
     open_file,
     pages_in,
     read_meta,
+    release_older_snapshot,
     write_snapshot,
 )
 from quorumbook.node.storage.snapshot_meta import SnapshotMeta
@@ -323,6 +324,7 @@ class SnapshotStore:
         if self._environment.info()["map_size"] < wanted:
             self._resize(wanted, most_size)
         with self._reading() as environment:
+            release_older_snapshot(environment)
             try:
                 map_size = environment.info()["map_size"]
                 commit_in_child(self.path, changes, meta, map_size, self._locks)

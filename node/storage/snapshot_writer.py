@@ -32,7 +32,7 @@ _ERRORS: Final[dict[int, type[Exception]]] = {
     5: FileError,
 }
 """What the transaction can raise, by the child's exit code. Subclasses come first."""
-_VERSION: Final = 1
+_VERSION: Final = 2
 """Of the arguments, the pages' layout, the exit codes and the snapshot's format.
 
 Raise it with any change of these. After an upgrade in place, a node that still runs starts the new

@@ -31,15 +31,17 @@ def test_no_page_is_much_longer_than_2500_words() -> None:
 def test_readme_has_exactly_the_tested_python_example() -> None:
     blocks = re.findall(r"```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
 
-    assert blocks == [(ROOT / "docs" / "examples" / "quickstart.py").read_text()]
+    assert blocks == [(ROOT / "docs" / "examples" / "first_order.py").read_text()]
 
 
-def test_decision_records_are_numbered_consecutively_and_indexed() -> None:
+def test_decision_records_have_their_own_numbers_and_are_indexed() -> None:
+    """A record is deleted when its choice is undone, so the numbers have gaps."""
     index = (ROOT / "docs" / "adr" / "README.md").read_text()
     rows = re.findall(r"^\| \[(\d{4})\]\((\S+)\) \| (.+) \|$", index, re.MULTILINE)
     titles = [path.read_text().splitlines()[0] for path in DECISIONS]
+    numbers = [int(path.name[:4]) for path in DECISIONS]
 
-    assert [int(path.name[:4]) for path in DECISIONS] == list(range(1, len(DECISIONS) + 1))
+    assert numbers == sorted({int(title[2:].partition(".")[0]) for title in titles})
     assert rows == [
         (path.name[:4], path.name, title.split(". ", 1)[1])
         for path, title in zip(DECISIONS, titles, strict=True)

@@ -14,7 +14,7 @@ SOURCES: Final = Path(__file__).parents[2] / "cluster/web/page/src"
     [
         (r"\b(local|session)Storage\b", "storage.ts"),
         (r"Date\.now\(|new Date\(\)", "clock.ts"),
-        (r"(?<!#)\bfetch\(", "api.ts language.ts"),
+        (r"(?<!#)\bfetch\(", "api.ts desk-requests.ts following.ts language.ts"),
         (r'translate="yes"', "access.ts translatable.ts"),
         (r"new WebSocket", "stream.ts"),
         (r"(?<!onDemand\()(?<!typeof )(?<!\(\) => )\bimport\(", "on-demand.ts"),

@@ -1,13 +1,16 @@
 """Builds of Quorumbook that a benchmark compares: this checkout, and any commit."""
 
 import json
+import os
 import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Final, NamedTuple, Self
+from zlib import crc32
 
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
@@ -15,6 +18,20 @@ from tests.released.rolling import sources_of
 from tests.support.paths import ROOT
 
 KEPT_BUILDS: Final = ROOT / ".builds"
+DEBIAN_PYTHON: Final = Path("/usr/bin/python{}.{}".format(*sys.version_info))
+"""Of the version for which this checkout was built."""
+
+
+class Script(NamedTuple):
+    """A load generator that answers each line of JSON with another."""
+
+    process: "subprocess.Popen[str]"
+
+    def ask(self, *words: object) -> Any:
+        """Send a list, and return the answer."""
+        assert self.process.stdout is not None
+        print(json.dumps(words), file=self.process.stdin, flush=True)
+        return json.loads(self.process.stdout.readline())
 
 
 class Build(NamedTuple):
@@ -41,8 +58,13 @@ class Build(NamedTuple):
 
     @property
     def python(self) -> Path:
-        """The interpreter that imports this build."""
-        return self.folder / ".venv" / "bin" / "python"
+        """A Python that imports this build, with the interpreter that runs the benchmark."""
+        return self.with_interpreter(Path(sys.executable).resolve())
+
+    def with_interpreter(self, interpreter: Path) -> Path:
+        """Return a Python that imports this build with an interpreter of the same version."""
+        own = self.folder / ".venv" / "bin" / "python"
+        return own if own.samefile(interpreter) else _borrowing(own.parents[1], interpreter)
 
     def install_for_server(self) -> None:
         """Add the packages that the programs of a launch need."""
@@ -53,6 +75,18 @@ class Build(NamedTuple):
         """Return the output of its command line."""
         command = [self.python.with_name("quorumbook"), *words]
         return subprocess.check_output(command, text=True, cwd=self.folder)
+
+    @contextmanager
+    def script(self, file: Path, *arguments: object, **variables: str) -> Iterator[Script]:
+        """Run a load generator that uses this build's client."""
+        with subprocess.Popen(
+            [self.python, "-P", file, *map(str, arguments)],
+            env=os.environ | variables,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        ) as process:
+            yield Script(process)
 
     def ask(self, data: Path, *words: str) -> Any:
         """Run a command for a cluster, and return its JSON."""
@@ -70,4 +104,31 @@ class Build(NamedTuple):
                 self.ask(data, "down")
 
 
+@cache
+def _borrowing(venv: Path, interpreter: Path) -> Path:
+    """Return the Python of an environment that has another interpreter, and links to all else."""
+    if not (venv / "lib" / "python{}.{}".format(*sys.version_info)).exists():
+        sys.exit(f"{venv} is for another version of Python than {interpreter}")
+    folder = KEPT_BUILDS / f"python-{crc32(f'{venv} {interpreter}'.encode()):08x}"
+    python, command = folder / "bin" / "python", folder / "bin" / "quorumbook"
+    python.parent.mkdir(parents=True, exist_ok=True)
+    (folder / "pyvenv.cfg").write_text(f"home = {interpreter.parent}\n")
+    command.write_text(f'#!/bin/sh\nexec "{python}" -P -m quorumbook.cluster "$@"\n')
+    command.chmod(0o755)
+    for source in (*venv.iterdir(), *(venv / "bin").iterdir()):
+        link = folder / source.relative_to(venv)
+        if not os.path.lexists(link):
+            link.symlink_to(interpreter if source.name.startswith("python") else source)
+    return python
+
+
 THIS: Final = Build("this checkout", ROOT)
+
+
+def chosen_builds() -> list[Build]:
+    """Return the build that `AGAINST` names, if there is one, and then this checkout."""
+    if not (commit := os.environ.get("AGAINST")):
+        return [THIS]
+    other = Build.of(commit)
+    other.install_for_server()
+    return [other, THIS]

@@ -1,6 +1,6 @@
 """Taps the default bet on each kind of market of a running demo, and counts the whole fills.
 
-python -m tests.benchmarks.default_bets http://localhost:PORT --visitors 4
+`ARGS="http://localhost:PORT --visitors 4"` names the demo, and how many visitors bet.
 """
 
 import argparse
@@ -71,7 +71,3 @@ def main() -> None:
                 sep="\n",
                 flush=True,
             )
-
-
-if __name__ == "__main__":
-    main()

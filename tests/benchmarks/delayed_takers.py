@@ -1,4 +1,4 @@
-"""What the taker delay's rules 6 change: `python -m tests.benchmarks.following --takers NAME`.
+"""What the taker delay's rules 6 change: `make bench PART=maker ARGS="--takers NAME"`.
 
 These are more traders for that simulation. Each runs under rules 5 and under later ones.
 """

@@ -1,9 +1,9 @@
 """How soon a deposit can be traded, and how many calls the settlers make meanwhile.
 
-Usage: python -m tests.benchmarks.deposits [fast | final]
+`DEPOSITS=final` measures that setting in place of `fast`.
 """
 
-import sys
+import os
 import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -38,8 +38,9 @@ def _print_rate(exchange: FastExchange, when: str) -> None:
     print_lines(f"{when}: {_calls(exchange) - before:.0f} calls a minute by settler and provider")
 
 
-def main(deposits: str = "fast") -> None:
+def main() -> None:
     """Measure on a chain with four blocks a second, on which nothing becomes final meanwhile."""
+    deposits = os.environ.get("DEPOSITS") or "fast"
     with TemporaryDirectory() as folder, running_fast_exchange(Path(folder), deposits) as exchange:
         site = exchange.site
         exchange.hold_finality(site.chain.web3.eth.block_number)
@@ -55,7 +56,3 @@ def main(deposits: str = "fast") -> None:
                 f"seconds from block to credit: {sorted(seconds)}",
                 f"calls during each: {(_calls(exchange) - before) / _DEPOSITS:.0f}",
             )
-
-
-if __name__ == "__main__":
-    main(*sys.argv[1:])

@@ -1,32 +1,42 @@
-"""Writes a second of three etcd nodes on this machine, for comparison. It takes a minute.
+"""Three etcd nodes on this machine, with default settings. Debian has them in `etcd-server`."""
 
-The figure is from etcd's own `etcdctl check perf`. Debian has both programs in `etcd-server` and
-`etcd-client`.
-"""
-
-import re
-import shutil
 import subprocess
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from tempfile import TemporaryDirectory
-from typing import Final
+from typing import NamedTuple
 
 from tests.support.free_ports import free_ports
-
-_THROUGHPUT: Final = re.compile(r"Throughput.*?(\d+) writes/s")
-
-
-def is_installed() -> bool:
-    """Return whether both programs are on the path."""
-    return all(shutil.which(name) for name in ("etcd", "etcdctl"))
+from tests.support.waiting import wait_until
+from tests.support.web.browser import Browser
 
 
-def measure() -> int:
-    """Return the writes a second under the heaviest load that `etcdctl` has."""
-    urls = [f"http://127.0.0.1:{port}" for port in free_ports(6)]
+class Etcd(NamedTuple):
+    """A running cluster."""
+
+    ports: list[int]
+    processes: list[int]
+
+    def leader_port(self) -> int:
+        """Return the port of the leader's JSON gateway, or 0 while there is no leader."""
+        for port in self.ports:
+            with suppress(OSError):
+                answer = Browser(f"http://127.0.0.1:{port}")("POST", "/v3/maintenance/status", {})
+                status = answer.json if answer.status == 200 else {}
+                if "leader" in status and status["leader"] == status["header"]["member_id"]:
+                    return port
+        return 0
+
+
+@contextmanager
+def running_etcd() -> Iterator[Etcd]:
+    """Yield a cluster that has a leader, and delete it afterwards."""
+    ports = free_ports(6)
+    urls = [f"http://127.0.0.1:{port}" for port in ports]
     clients, peers = urls[:3], urls[3:]
     members = ",".join(f"{number}={peer}" for number, peer in enumerate(peers))
     with TemporaryDirectory(prefix="quorumbook-bench-") as folder, ExitStack() as ending:
+        etcd = Etcd([*ports[:3]], [])
         for number, (client, peer) in enumerate(zip(clients, peers, strict=True)):
             command = [
                 *("etcd", f"--name={number}", f"--data-dir={folder}/{number}"),
@@ -36,12 +46,6 @@ def measure() -> int:
             ]
             node = ending.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
             ending.callback(node.kill)
-        control = ["etcdctl", f"--endpoints={','.join(clients)}", "--command-timeout=30s"]
-        subprocess.run([*control, "endpoint", "health"], capture_output=True, check=True)
-        # It ends with code 1 if the machine is slower than the load asks for.
-        done = subprocess.run(
-            [*control, "check", "perf", "--load=xl"], capture_output=True, text=True, check=False
-        )
-    found = _THROUGHPUT.search(done.stdout)
-    assert found is not None, done.stdout[-500:] + done.stderr[-500:]
-    return int(found[1])
+            etcd.processes.append(node.pid)
+        wait_until(etcd.leader_port)
+        yield etcd

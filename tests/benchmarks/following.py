@@ -1,12 +1,13 @@
-"""What the maker loses when it follows a price: `python -m tests.benchmarks.following`.
+"""What the maker loses when it follows a price. Its options go into `ARGS`.
 
 One-minute periods of a random feed run in simulated time, on the real engine and with the maker's
 own code for prices, orders and its ledger. The trader knows the feed's true volatility, pays no
 fee, and takes each order that is in its favour. It acts before and after each pass of the maker.
 
-With `--prices`, the feed is a recording, and a trader who is one second ahead pays a fee of 1%.
-It runs without and with a taker delay. `following_cluster` does the same on a real cluster.
-With `--takers`, the traders of `delayed_takers.py` run instead, under rules 5 and the newest.
+With `--prices FILE`, the feed is a recording, and a trader who is one second ahead pays a fee
+of 1%. It runs without and with a taker delay.
+With `--takers honest` or `two-wallets`, the traders of `delayed_takers.py` run instead, under rules
+5 and the newest. `--periods 1000` and `--delay 1.25s` set the length and the taker delay.
 """
 
 import argparse
@@ -301,7 +302,3 @@ def main() -> None:
         second.quoted if recorded else 0.8
     ):
         sys.exit(1)
-
-
-if __name__ == "__main__":
-    main()

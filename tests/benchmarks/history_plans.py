@@ -1,6 +1,6 @@
 """What the questions of a market maker cost in PostgreSQL after a year, and what upkeep delays.
 
-`python -m tests.benchmarks.history_plans [--rows N]` fills a server with a made-up year. It prints
+With `ARGS="--rows N"` as its size, it fills a server with a made-up year. It prints
 the buffers and the time of each question. Then it removes a month, moves one, and makes a dump,
 while fills are recorded and read. It fails if a route reads too much or a fill waits too long.
 """
@@ -43,7 +43,7 @@ BUFFERS_MOST: Final = 10_000
 DELAY_SECONDS_MOST: Final = 3.0
 ROWS_A_FILL: Final = 8
 """About: four orders, two entries, a trade, and a share of the candles and payouts."""
-COMMANDS: Final = ("find_order", "maker report", "history positions", "history profit")
+COMMANDS: Final = ("maker report", "history positions", "history profit")
 """The beginnings of questions that no route asks."""
 OPTIONS: Final = [*COUNTING, "-c", "shared_buffers=1GB", "-c", "max_wal_size=8GB"]
 Work = Callable[[Database], object]
@@ -199,7 +199,3 @@ def longest_delay(address: str, works: dict[str, Work]) -> float:
             taken = time.monotonic() - began
             click.echo(f"{name} takes {taken:.0f} s, and a fill at most {delays[name]:.2f} s")
     return max(delays.values())
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,4 @@
-"""How long this machine stands still when it is busy: `python -m tests.benchmarks.machine_pauses`.
+"""How long this machine stands still when it is busy.
 
 The host of a virtual machine may limit its processor time, and stop all of it when that is used up.
 No program can answer meanwhile, so such pauses are a lower limit for p99. Nothing of Quorumbook
@@ -106,5 +106,6 @@ def measure() -> dict[str, float]:
     }
 
 
-if __name__ == "__main__":
+def main() -> None:
+    """Measure and print."""
     print(json.dumps(measure()))

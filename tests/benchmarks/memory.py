@@ -1,52 +1,33 @@
-"""The memory of resting orders in the engine, and the time to load them, without a cluster.
+"""The memory of resting orders in the engine, without a cluster.
 
-`python -m tests.benchmarks.memory [ORDERS]`, 200,000 by default.
-
-There are ten orders per account and a hundred per market. Each order has its own position, as in
-`tests.benchmarks.restart`. The state is built, saved as a snapshot, and loaded in a new process.
-Prints one JSON object.
+There are `ORDERS=1000000`, ten for each account and a hundred for each market. Each has a position
+of its own.
 """
 
 import gc
 import json
 import os
-import pickle
-import subprocess
-import sys
-import time
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.node._pure import build_form
 from quorumbook.node.domain import terms
-from quorumbook.node.domain.genesis import Genesis, default_limits
-from quorumbook.node.engine.venue import Venue, restore
-from tests.benchmarks.stage import OPERATOR_KEY, PUBLISHED_RULES, Stage
+from quorumbook.node.engine.venue import Venue
+from tests.benchmarks.figures import setting
+from tests.benchmarks.stage import PUBLISHED_RULES, Stage
 
-ORDERS: Final = 200_000
 CHUNK: Final = 50_000
 LEVELS: Final = 4_000
 
 
-def main(arguments: list[str]) -> None:
-    """Measure and print; with `--load FILE`, only load that snapshot."""
+def main() -> None:
+    """Measure and print."""
     gc.disable()  # As a node does while it loads.
-    if arguments[:1] == ["--load"]:
-        print(json.dumps(load(Path(arguments[1]))), flush=True)
-        os._exit(0)  # Freeing the state would take longer than loading it.
-    orders = int(arguments[0]) if arguments else ORDERS
-    before = resident_bytes()
+    orders, before = setting("ORDERS", 1_000_000), resident_bytes()
     venue = fill(orders)
-    filled = resident_bytes() - before
-    with TemporaryDirectory(prefix="quorumbook-bench-") as folder:
-        snapshot = Path(folder) / "pages"
-        snapshot.write_bytes(pickle.dumps(pages_of(venue)))
-        command = [sys.executable, "-m", "tests.benchmarks.memory", "--load", str(snapshot)]
-        loaded = subprocess.run(command, stdout=subprocess.PIPE, check=True)
-    figures = {"form": build_form(), "orders": orders, "bytes_per_order": filled // orders}
-    print(json.dumps({**figures, **json.loads(loaded.stdout)}), flush=True)
-    os._exit(0)
+    size = (resident_bytes() - before) // orders
+    print(json.dumps({"form": build_form(), "orders": orders, "bytes_per_order": size}))
+    del venue  # It had to stay in memory until now.
 
 
 def fill(orders: int) -> Venue:
@@ -65,30 +46,7 @@ def fill(orders: int) -> Venue:
     return stage.venue
 
 
-def pages_of(venue: Venue) -> list[tuple[bytes, bytes]]:
-    """Return the pages of a snapshot, in key order."""
-    checkpoint = venue.freeze()
-    while not checkpoint.step(CHUNK):
-        pass
-    return sorted(checkpoint.changes)
-
-
-def load(snapshot: Path) -> dict[str, float]:
-    """Return the processor time that it takes to load a snapshot."""
-    pages = pickle.loads(snapshot.read_bytes())  # noqa: S301  # Our own file.
-    genesis = Genesis(b"benchmark-engine", 0, OPERATOR_KEY, default_limits(), PUBLISHED_RULES)
-    began = time.process_time()
-    venue = restore(genesis, pages)
-    seconds = time.process_time() - began
-    assert venue.log_index > 0
-    return {"load_cpu_seconds": round(seconds, 2)}
-
-
 def resident_bytes() -> int:
     """Return the memory that this process has."""
     pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
     return pages * os.sysconf("SC_PAGE_SIZE")
-
-
-if __name__ == "__main__":
-    main(sys.argv[1:])

@@ -1,21 +1,41 @@
 """Reads the processor time and the memory of other processes from /proc."""
 
+import ctypes
 import os
 import select
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Final
 
 _SAMPLE_SECONDS: Final = 0.25
+_LIBC: Final = ctypes.CDLL(None)
 
 
-def processor_seconds(process: int) -> float:
-    """Return the processor time of a process and of the children that it has waited for."""
-    fields = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()
-    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+def seconds_of(process: int) -> float:
+    """Return the processor time of a process with all its threads. Raises OSError."""
+    clock = ctypes.c_int()
+    if error := _LIBC.clock_getcpuclockid(process, ctypes.byref(clock)):
+        raise OSError(error, os.strerror(error))
+    return time.clock_gettime(clock.value)
+
+
+def seconds_with_children(process: int) -> float:
+    """Return the same with that of the processes that it has started, also those that ended."""
+    while True:
+        children = _started_by(process)
+        ended = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[13:15]
+        with suppress(OSError):
+            running = sum(map(seconds_of, (process, *children)))
+            if children == _started_by(process):  # Otherwise one could count twice, or not at all.
+                return running + sum(map(int, ended)) / os.sysconf("SC_CLK_TCK")
+
+
+def _started_by(process: int) -> list[int]:
+    return [*map(int, Path(f"/proc/{process}/task/{process}/children").read_text().split())]
 
 
 def memory_mib(process: int, field: str) -> int:

@@ -1,6 +1,6 @@
 """Time and memory for the proofs of a large frozen vault, and the gas for paying one account.
 
-python -m tests.benchmarks.rescue [ACCOUNTS]
+`ACCOUNTS=100000` sets its size.
 
 Each account has cash and four of 1,000 markets, and every fifth also a parlay against the house.
 The state is published and signed on anvil. Only four accounts have deposited: the vault's counts
@@ -31,6 +31,7 @@ from quorumbook.cluster.services.settlement.state_tree.tree import StateTree
 from quorumbook.contracts import artefacts
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.wallet.keccak import keccak
+from tests.benchmarks.figures import setting
 from tests.cluster.services.settlement.published.vaults import (
     ALICE,
     BOB,
@@ -101,8 +102,9 @@ def gas_for(vault: Exchange, tree: StateTree, account: int) -> int:
     return vault.gas_since(start)
 
 
-def main(accounts: int) -> bool:
-    """Print the figures, and return whether they are within the limits."""
+def main() -> int:
+    """Print the figures, and fail unless they are within the limits."""
+    accounts = setting("ACCOUNTS", 100_000)
     with running("anvil", "--prune-history", "2000") as url, TemporaryDirectory() as scratch:
         vault = Exchange(url, Path(scratch))
         vault.ask("evm_setIntervalMining", 1)  # With many blocks, anvil falls behind.
@@ -129,8 +131,4 @@ def main(accounts: int) -> bool:
             vault.usdc.functions.balanceOf(vault.accounts[one].address).call()
             for one in (ALICE, THIEF)
         )
-    return seconds <= SECONDS_MAX and memory <= BYTES_MAX
-
-
-if __name__ == "__main__":
-    sys.exit(not main(int(sys.argv[1]) if sys.argv[1:] else 100_000))
+    return int(seconds > SECONDS_MAX or memory > BYTES_MAX)

@@ -1,8 +1,8 @@
 """How soon a launched exchange trades after losing its database, and when its history is back.
 
-`python -m tests.benchmarks.restore [--days 365]` gives the reference exchange the dump of a made-up
+With `ARGS="--days 365"` as its size, it gives the reference exchange the dump of a made-up
 past, and replaces the machine with the database and the web process. The times begin with
-`launch --replace`, and everybody answers at once. Two users trade once a second during the load.
+`apply --replace`, and everybody answers at once. Two users trade once a second during the load.
 """
 
 import time
@@ -76,7 +76,3 @@ def _size(address: str) -> tuple[int, float]:
         tables = one.rows("SELECT tablename FROM pg_tables WHERE tablename ~ '^history_'")
         rows = sum(one.rows(f"SELECT COUNT(*) FROM ONLY {name}")[0][0] for (name,) in tables)  # noqa: S608
         return rows, one.rows("SELECT pg_database_size(current_database())")[0][0] / 1e9
-
-
-if __name__ == "__main__":
-    main()

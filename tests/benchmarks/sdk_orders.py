@@ -30,9 +30,10 @@ async def main(data: Path, market: int) -> None:
                 seconds.append(time.perf_counter() - began)
             processor = time.process_time() - processor
             figures = {
-                "one order after another, p50 in us": 1e6 * median(seconds),
-                "one order after another, p99 in us": 1e6 * quantiles(seconds, n=100)[-1],
-                "SDK's processor time an order, us": 1e6 * processor / ORDERS,
+                "orders": ORDERS,
+                "p50, µs": 1e6 * median(seconds),
+                "p99, µs": 1e6 * quantiles(seconds, n=100)[-1],
+                "an order in the SDK, µs": 1e6 * processor / ORDERS,
             }
             await client.orders.cancel_all()
             print(json.dumps(figures), flush=True)

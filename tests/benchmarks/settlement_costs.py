@@ -1,6 +1,6 @@
 """What version 3 of the vault costs the settlers a day, for gas and for data on Ethereum.
 
-`python -m tests.benchmarks.settlement_costs 1 30` measures only these rates of fills a second.
+`ARGS="1 30"` measures only these rates of fills a second.
 """
 
 import sys
@@ -35,7 +35,8 @@ def _row(rate: int) -> list[str]:
     return used + [f"{one:,.0f}" for one in (gas, data, gas + data)]
 
 
-if __name__ == "__main__":
+def main() -> None:
+    """Measure and print."""
     quiet_logs.silence()
     print_table(
         f"Dollars a day at {ETH_DOLLARS:,} an ETH, {GAS_GWEI} gwei a gas, {BYTE_GWEI} gwei a byte",

@@ -1,8 +1,8 @@
 """Crowds that trade at a fixed rate while version 3 of the vault settles, in log time.
 
 The engine and three settlers are the real ones. The chain is simulated, and the real contract
-measures the gas of each transaction. `python -m tests.benchmarks.settlement_runs 2 5` runs the
-second and the fifth of the full runs, and ends with code 1 if one misses a limit.
+measures the gas of each transaction. `ARGS="2 5"` chooses the second and the fifth run, and
+`ARGS=short` three short ones. It fails if a run misses a limit.
 """
 
 import asyncio
@@ -267,6 +267,8 @@ def say_runs(runs: Sequence[Run]) -> list[dict[str, object]]:
     return found
 
 
-if __name__ == "__main__":
-    chosen = [FULL[int(number) - 1] for number in sys.argv[1:]] or SHORT
-    sys.exit(any(one["missed"] for one in say_runs(chosen)))
+def main() -> int:
+    """Measure the runs that the arguments choose, or all."""
+    words = sys.argv[1:]
+    chosen = SHORT if words == ["short"] else [FULL[int(one) - 1] for one in words] or FULL
+    return int(any(one["missed"] for one in say_runs(chosen)))

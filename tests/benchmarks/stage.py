@@ -15,7 +15,7 @@ DEPOSIT_MICRO_USDC = 10_000_000_000_000
 STAMP_NS = 1_700_000_000_000_000_000
 GROUP_COMMANDS = 500
 PUBLISHED_RULES = 1
-"""The rules under which docs/performance.md has its figures for scaling, memory and the history.
+"""The rules under which docs/performance.md has its figures for memory and the history.
 
 Those flows rest more tiny orders than rules 6 allow, so other rules need other flows and new runs.
 """

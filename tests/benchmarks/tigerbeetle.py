@@ -2,62 +2,57 @@
 
 import re
 import subprocess
+import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Final, NamedTuple
+from typing import Final
 
+from tests.benchmarks.figures import Figures
+from tests.benchmarks.large_book import sustained_figures
+from tests.benchmarks.process_usage import seconds_of
 from tests.support.free_ports import free_ports
 
 _REPLICAS: Final = 3
-_ACCOUNTS: Final = 1_000
-_SECONDS_MAX: Final = 1_800
+_BATCH: Final = re.compile(r"batch \d+: \d+ tx in (\d+) ms")
 
 
-class Figures(NamedTuple):
-    """Transfers a second, and the latency of a batch in whole milliseconds, rounded down."""
+def transfer(
+    program: Path, transfers: int, accounts: int, clients: int, intervals: int = 1
+) -> Figures:
+    """Send the largest batches to new replicas, which get slower as their tables grow.
 
-    per_second: int
-    p50_ms: int
-    p99_ms: int
-
-
-class Replicas(NamedTuple):
-    """A running cluster."""
-
-    program: Path
-    addresses: str
-
-    def run(
-        self, transfers: int, clients: int, batch: int | None = None, accounts: int = _ACCOUNTS
-    ) -> Figures:
-        """Let each client send one batch after another; without `batch`, the largest ones."""
+    The figures count from when the first batch of transfers was sent.
+    """
+    with _replicas(program) as (addresses, processes):
         command = [
-            *(str(self.program), "benchmark", f"--addresses={self.addresses}"),
+            *(str(program), "benchmark", f"--addresses={addresses}", f"--clients={clients}"),
             *(f"--account-count={accounts}", f"--transfer-count={transfers}"),
-            *(f"--clients={clients}", "--query-count=0"),
-            *([f"--transfer-batch-count={batch}"] if batch else []),
+            *("--query-count=0", "--print-batch-timings"),
         ]
-        done = subprocess.run(
-            command, capture_output=True, text=True, check=False, timeout=_SECONDS_MAX
-        )
-        return read_figures(done.stdout + done.stderr)
-
-
-def read_figures(output: str) -> Figures:
-    """Return the figures in what its benchmark has printed."""
-    labels = ("load accepted", "batch latency p50", "batch latency p99")
-    found = [re.search(rf"^{label} += (\d+)", output, re.MULTILINE) for label in labels]
-    if not all(found):
-        raise RuntimeError(f"TigerBeetle's benchmark printed no figures:\n{output[-2_000:]}")
-    return Figures(*(int(one[1]) for one in found if one))
+        with subprocess.Popen(
+            command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        ) as load:
+            times, used, lines = list[float](), list[float](), list[str]()
+            for line in load.stdout or ():
+                lines.append(line)
+                if batch := _BATCH.search(line):
+                    now = time.perf_counter()
+                    times += [now] if times else [now - int(batch[1]) / 1e3, now]
+                    used.append(sum(map(seconds_of, (*processes, load.pid))))
+    if load.returncode or len(used) <= intervals:
+        raise RuntimeError(f"TigerBeetle's benchmark has failed:\n{''.join(lines[-30:])}")
+    # The first sample of the processor time is from after the first batch.
+    seconds = (used[-1] - used[0]) * len(used) / (len(used) - 1)
+    ends = [round(len(used) * number / intervals) for number in range(intervals + 1)]
+    return sustained_figures([(transfers * end / len(used), times[end]) for end in ends], seconds)
 
 
 @contextmanager
-def replicas(program: Path) -> Iterator[Replicas]:
-    """Run a cluster with its default settings, and delete it afterwards."""
-    addresses = ",".join(f"127.0.0.1:{port}" for port in free_ports(_REPLICAS))
+def _replicas(program: Path) -> Iterator[tuple[str, list[int]]]:
+    """Run a cluster with its default settings, and yield its addresses and processes."""
+    addresses, processes = ",".join(f"127.0.0.1:{port}" for port in free_ports(_REPLICAS)), []
     with TemporaryDirectory(prefix="quorumbook-peer-") as folder, ExitStack() as stack:
         for number in range(_REPLICAS):
             file = Path(folder) / f"{number}.tigerbeetle"
@@ -66,4 +61,5 @@ def replicas(program: Path) -> Iterator[Replicas]:
             start = [str(program), "start", f"--addresses={addresses}", str(file)]
             process = stack.enter_context(subprocess.Popen(start, stderr=subprocess.DEVNULL))
             stack.callback(process.kill)
-        yield Replicas(program, addresses)
+            processes.append(process.pid)
+        yield addresses, processes

@@ -1,315 +1,206 @@
-"""What the web process costs: `python -m tests.benchmarks.web`.
+"""Orders through the web API of the exchange that a launch creates, beside etcd's JSON gateway.
 
-Orders go through REST with signed requests, and over one WebSocket, 32 at a time. Then 1,000
-WebSockets follow one market. The nodes, the web process and the load share this machine, so the
-processor time of the web process says more than the rate. The latency that it adds is that of
-orders, one after the other, less that of the same orders over the binary protocol. It is higher
-for an account with another sender, whose orders the process must read before each of its own.
+Requests pass through Caddy with TLS. A lean client sends signed REST orders and pages' bets, and
+the Python `WebClient` sends batches and plain calls. Each load has the processor time of an order
+in every program, until the history has it. Only the rate limits are raised. Where etcd is
+installed, the lean client also puts keys into three etcd nodes, without a proxy, TLS or a login.
+
+`ORDERS=3200` sets the size of a load, and `ROUNDS=3` their number. `AGAINST=COMMIT` interleaves
+that build's web process, recorder and client.
 """
 
 import asyncio
-import ctypes
-import hmac
-import itertools
-import json
 import os
+import shutil
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from base64 import b64encode
+from collections import Counter
+from collections.abc import Awaitable, Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager
+from functools import partial
+from itertools import count
+from pathlib import Path
 from statistics import median
-from typing import Any, Final, NamedTuple
+from tempfile import TemporaryDirectory
+from typing import Final
 
 import uvloop
-from picows import WSFrame, WSListener, WSMsgType, WSTransport, ws_connect
 
-from quorumbook.client import Client
-from quorumbook.cluster.demo.load.benchmark import temporary_cluster
-from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
-from quorumbook.cluster.runtime.local.deployment import Deployment
-from quorumbook.cluster.runtime.local.side_processes import running
-from quorumbook.cluster.runtime.output.console import print_table
-from quorumbook.cluster.services.web.administration import create_key
-from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.node.domain.terms import Intent
-from tests.support.web.browser import Browser
+from tests.benchmarks import web_callers
+from tests.benchmarks.builds import Build, chosen_builds
+from tests.benchmarks.etcd import Etcd, running_etcd
+from tests.benchmarks.figures import Figures, Results, by_turns, report, setting
+from tests.benchmarks.final.connections import running_proxy
+from tests.benchmarks.final.night import open_event
+from tests.benchmarks.process_usage import seconds_of, seconds_with_children
+from tests.benchmarks.real.stage import await_recorder
+from tests.support.reference.differences import Differences
+from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.priorities import set_priorities
+from tests.support.web.balancing_proxy import PROXY_AUTHORITY
+from tests.support.web.browser import Browser, Wallet, approve
+from tests.support.web.lean_client import Connection
+from tests.support.web.web_process import new_program
 
+ORDERS: Final = setting("ORDERS", 3_200)
+LONE_ORDERS: Final = ORDERS // 16
 CONNECTIONS: Final = 32
-ORDERS: Final = 20_000
-ONE_BY_ONE: Final = 2_000
-FOLLOWERS: Final = 1_000
-CHANGES: Final = 2_000
-RATE: Final = 200
-_NUMBERS: Final = itertools.count(1)
-_ACCEPTED: Final = b'"repeated":false,"status":"accepted"'
-NO_RATE_LIMITS: Final = "\n[rates]\nreads = 1000000\nwrites = 1000000\n"
+MANY: Final = "REST orders, 32 at a time"
+LONE: Final = "REST orders, one after another"
+_DIFFERENCES: Final = Differences(
+    limits={"rate_refill": 1_000_000, "rate_burst": 10**8, "open_orders_per_account": 250_000},
+    rates={"reads": 1e6, "writes": 1e6},
+)
+_CALLERS: Final = Path(web_callers.__file__)
+_NUMBERS: Final = count(1)
+Send = Callable[[Connection], Awaitable[None]]
 
 
-class Stage(NamedTuple):
-    """A cluster with a web process, an open market, and an account that may trade there."""
+class Stage:
+    """An exchange behind its proxy, with a bot and with a logged-in user for each connection."""
 
-    deployment: Deployment
-    host: str
-    port: int
-    process: int
-    market: int
-    account: int
-    key: tuple[str, str]
+    def __init__(self, exchange: ReferenceExchange, ending: ExitStack) -> None:
+        self._exchange = exchange
+        self._traffic = uvloop.run(open_event(exchange, 2))
+        wallets = [Wallet(os.urandom(32)) for _ in range(CONNECTIONS + 1)]
+        exchange.deposit([one.address for one in wallets], 10**13)
+        *self._pages, owner = map(self._log_in, wallets)
+        self._bot = new_program(owner)
+        self._proxy = ending.enter_context(running_proxy(exchange.folder, exchange.web_ports[0]))
 
-    def processor_seconds(self) -> float:
-        """Return how long the web process has run."""
-        clock = ctypes.c_int()  # /proc counts in steps of 10 ms, which is 3% of a short round.
-        if error := ctypes.CDLL(None).clock_getcpuclockid(self.process, ctypes.byref(clock)):
-            raise OSError(error, os.strerror(error))
-        return time.clock_gettime(clock.value)
+    def _log_in(self, wallet: Wallet) -> Browser:
+        user = Browser(self._exchange.url)
+        user.log_in(wallet)
+        assert approve(user, wallet, budget="10000000").status == 200
+        return user
 
+    def measure(self, build: Build) -> Results:
+        """Run each load once with a build's programs."""
+        self._exchange.restart(["web", "recorder"], build.python)
+        set_priorities(self._exchange)
+        found, bots = Results(), [self._bot] * CONNECTIONS
+        for name, users, orders, send in (
+            ("", bots, ORDERS // 4, self._order),  # It warms the new processes up.
+            (MANY, bots, ORDERS, self._order),
+            (LONE, bots[:1], LONE_ORDERS, self._order),
+            ("", self._pages, CONNECTIONS, self._bet),
+            ("bets from pages, 32 at a time", self._pages, ORDERS // 2, self._bet),
+        ):
+            self._offer()
+            connect = partial(Connection.open, self._proxy.port, trust=self._proxy.trust)
+            with self._counting() as figures:
+                figures.update(uvloop.run(_load(connect, users, orders, send)))
+            found[name] = figures
+        del found[""]
+        url, key = f"https://localhost:{self._proxy.port}", ":".join(self._bot.key or ())
+        trust = {"SSL_CERT_FILE": str(self._exchange.folder / PROXY_AUTHORITY)}
+        with build.script(_CALLERS, url, self._traffic.markets[1], **trust) as one:
+            for name, load in web_callers.LOADS.items():
+                with self._counting() as figures:
+                    orders = LONE_ORDERS if load is web_callers.lone else ORDERS // 2
+                    figures.update(one.ask(name, orders, key))
+                found[name] = figures
+        return found
 
-class Sender(asyncio.Protocol):
-    """One connection that sends its requests one after the other."""
+    def _offer(self) -> None:
+        """Rest an order that fills all bets of a load."""
+        order = {"side": "buy", "outcome": "no", "price": "0.5", "shares": str(20 * ORDERS)}
+        answer = self._bot("POST", "/v1/orders", {"market": self._traffic.markets[0], **order})
+        assert answer.status == 200, answer
 
-    def __init__(self, requests: Iterator[bytes]) -> None:
-        """Send these."""
-        self._requests = requests
-        self._transport: Any = None
-        self._sent_at = 0.0
-        self._received = b""
-        self.durations: list[float] = []
-        self.done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
+    async def _order(self, link: Connection) -> None:
+        method, path, body = self._traffic.resting_order()
+        number = str(next(_NUMBERS))  # Equal orders of one millisecond would have one signature.
+        order = {**(body or {}), "client_order_id": number}
+        answer = await link.ask(method, path, order, self._headers(number))
+        assert b'"repeated":false,"status":"accepted"' in answer.content, answer
 
-    def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        """Begin."""
-        self._transport = transport
-        self._send()
+    async def _bet(self, link: Connection) -> None:
+        answer = await link.ask(*self._traffic.bet("yes"), self._headers(str(next(_NUMBERS))))
+        assert answer.status == 200, answer
+        assert answer.json["filled"] != "0", answer
 
-    def data_received(self, data: bytes) -> None:
-        """Count an answer when its body is here."""
-        self._received += data
-        if not self._received.endswith(b"}"):
-            return
-        if _ACCEPTED not in self._received:
-            self.done.set_exception(RuntimeError(self._received.decode()))
-            self._transport.close()
-            return
-        self._received = b""
-        self.durations.append(time.perf_counter() - self._sent_at)
-        self._send()
+    def _headers(self, key: str) -> dict[str, str]:
+        return {"Host": f"localhost:{self._proxy.port}", "Idempotency-Key": key}
 
-    def _send(self) -> None:
-        request = next(self._requests, None)
-        if request is None:
-            self.done.set_result(None)
-            self._transport.close()
-            return
-        self._sent_at = time.perf_counter()
-        self._transport.write(request)
+    @contextmanager
+    def _counting(self) -> Iterator[Figures]:
+        """Turn the block's "orders", "seconds" and "client" into figures, and empty the book."""
+        await_recorder(self._exchange)
+        figures, before = Figures(), self._processor_seconds()
+        yield figures
+        await_recorder(self._exchange)
+        used = self._processor_seconds()
+        used.subtract(before)
+        _for_each_order(figures, dict(used))
+        assert self._bot("DELETE", "/v1/orders").status == 200
+        self._exchange.wait(lambda: self._bot("GET", "/v1/orders").json["data"])
 
-
-class StreamSender(WSListener):
-    """One WebSocket that sends a new order for each answer."""
-
-    def __init__(self, messages: Iterator[bytes], in_flight: int) -> None:
-        """Send these, with so many unanswered."""
-        self._messages = messages
-        self._in_flight = in_flight
-        self._unanswered = 0
-        self.done: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-
-    def on_ws_connected(self, transport: WSTransport) -> None:
-        """Begin."""
-        self._send(transport, self._in_flight)
-
-    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
-        """Count an answer."""
-        message = frame.get_payload_as_bytes()
-        if self.done.done() or b'"heartbeat"' in message:
-            return
-        if _ACCEPTED not in message:
-            self.done.set_exception(RuntimeError(message))
-            return
-        self._unanswered -= 1
-        self._send(transport, 1)
-        if not self._unanswered:
-            self.done.set_result(None)
-
-    def _send(self, transport: WSTransport, count: int) -> None:
-        for message in itertools.islice(self._messages, count):
-            self._unanswered += 1
-            transport.send(WSMsgType.TEXT, message)
-
-
-class Counter(WSListener):
-    """Follows a book and counts what comes."""
-
-    count = 0
-
-    def __init__(self, market: int) -> None:
-        """Follow this market."""
-        self._market = market
-
-    def on_ws_connected(self, transport: WSTransport) -> None:
-        """Subscribe."""
-        request = {"op": "subscribe", "channel": "book", "market": self._market}
-        transport.send(WSMsgType.TEXT, json.dumps(request))
-
-    def on_ws_frame(self, transport: WSTransport, frame: WSFrame) -> None:
-        """Count a message."""
-        del transport, frame
-        Counter.count += 1
+    def _processor_seconds(self) -> Counter[str]:
+        names = {"web": "the web process", "node": "the nodes"}
+        names |= dict.fromkeys(("recorder", "postgresql"), "recorder and PostgreSQL")
+        found = Counter[str]()
+        for program, processes in self._exchange.process_ids().items():
+            seconds = sum(map(seconds_with_children, processes))
+            found.update({names.get(program, "other programs"): seconds})
+        found.update({"the proxy": seconds_of(self._proxy.process)})
+        return found
 
 
-@contextmanager
-def staged() -> Iterator[Stage]:
-    """Start everything; nothing of it is left afterwards."""
-    with temporary_cluster() as deployment:
-        file = prepare_web(deployment).folder / "web.toml"
-        file.write_text(file.read_text() + NO_RATE_LIMITS)
-        host, _, port = start_web(deployment).rpartition("/")[2].partition(":")
-        process = running(file.parent)
-        assert process is not None
-        market, account = asyncio.run(_prepare(deployment))
-        made, secret = create_key(deployment.root, account, "", Access.TRADE, [], 0)
-        key = (made.id, secret)
-        yield Stage(deployment, host, int(port), process, market, account, key)
+def _for_each_order(figures: Figures, used: Figures) -> None:
+    orders, seconds, client = (figures.pop(name) for name in ("orders", "seconds", "client"))
+    figures["a second"] = orders / seconds
+    for name, total in {**used, "all servers": sum(used.values()), "the client": client}.items():
+        figures[f"µs in {name}"] = total / orders * 1e6
 
 
-async def _prepare(deployment: Deployment) -> tuple[int, int]:
-    async with Client.local(deployment.root) as operator:
-        event = (await operator.admin.create_event("Benchmark", exclusive=False)).result
-        market = (await operator.admin.create_market(event, "One market")).result
-        await operator.admin.open_market(market)
-        account = (await operator.admin.open_account(b"\1" * 20, b"\1" * 32)).result
-        await operator.admin.deposit(account, 10**15, 1)
-        return market, account
+async def _load(
+    connect: Callable[[], Awaitable[Connection]], users: list[Browser], orders: int, send: Send
+) -> Figures:
+    """Give each user a connection, on which it sends one request after another."""
+    took: list[float] = []
+
+    async def work(link: Connection) -> None:
+        with closing(link):
+            for _ in range(orders // len(users)):
+                sent = time.perf_counter()
+                await send(link)
+                took.append(time.perf_counter() - sent)
+
+    links = [await connect() for _ in users]
+    for link, user in zip(links, users, strict=True):
+        link.user = user
+    began, used = time.perf_counter(), time.process_time()
+    await asyncio.gather(*map(work, links))
+    seconds, used = time.perf_counter() - began, time.process_time() - used
+    return {"p50, ms": median(took) * 1e3, "orders": len(took), "seconds": seconds, "client": used}
 
 
-def orders_of(stage: Stage, count: int) -> Iterator[tuple[int, bytes]]:
-    """Yield `count` orders, each with its idempotency key."""
-    order = {"market": stage.market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "1"}
-    # Equal orders of one millisecond would have one signature, and run once.
-    for number in itertools.islice(_NUMBERS, count):
-        yield number, json.dumps({**order, "client_order_id": str(number)}).encode()
+async def _put(link: Connection) -> None:
+    key, value = (b64encode(one).decode() for one in (b"%d" % next(_NUMBERS), bytes(64)))
+    answer = await link.ask("POST", "/v3/kv/put", {"key": key, "value": value})
+    assert answer.status == 200, answer
 
 
-def requests_of(stage: Stage, count: int) -> Iterator[bytes]:
-    """Yield `count` orders, each signed when it is sent."""
-    name, secret = stage.key
-    for number, body in orders_of(stage, count):
-        now = str(time.time_ns() // 1_000_000)
-        signed = f"{now}POST/v1/orders".encode() + body
-        signature = hmac.digest(secret.encode(), signed, "sha256").hex()
-        yield (
-            f"POST /v1/orders HTTP/1.1\r\nHost: {stage.host}:{stage.port}\r\n"
-            f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n"
-            f"X-API-Key: {name}\r\nX-Timestamp: {now}\r\nX-Signature: {signature}\r\n"
-            f"Idempotency-Key: {number}\r\n\r\n"
-        ).encode() + body
+def _measure_etcd(etcd: Etcd) -> Results:
+    found, connect = Results(), partial(Connection.open, etcd.leader_port())
+    for name, connections, orders in ((MANY, CONNECTIONS, ORDERS), (LONE, 1, LONE_ORDERS)):
+        before = sum(map(seconds_of, etcd.processes))
+        found[name] = uvloop.run(_load(connect, [Browser("")] * connections, orders, _put))
+        _for_each_order(found[name], {"the nodes": sum(map(seconds_of, etcd.processes)) - before})
+    return found
 
 
-async def send(stage: Stage, orders: int, connections: int) -> list[float]:
-    """Send orders over `connections` connections. Return the latency of each."""
-    loop = asyncio.get_running_loop()
-    senders = []
-    for _ in range(connections):
-        part = requests_of(stage, orders // connections)
-        _, sender = await loop.create_connection(lambda part=part: Sender(part), *stage[1:3])  # type: ignore[misc]
-        senders.append(sender)
-    await asyncio.gather(*(one.done for one in senders))
-    return [duration for one in senders for duration in one.durations]
-
-
-async def send_on_stream(stage: Stage, orders: int, in_flight: int) -> None:
-    """Send the same orders over one WebSocket."""
-    program = Browser("")
-    program.key = stage.key
-    form = b'{"op":"place","id":%d,"idempotency_key":"%d","order":%b}'
-    messages = (form % (number, number, body) for number, body in orders_of(stage, orders))
-    sender = StreamSender(messages, in_flight)
-    transport, _ = await ws_connect(
-        lambda: sender,
-        f"ws://{stage.host}:{stage.port}/v1/stream",
-        extra_headers=program.signature("GET", "/v1/stream", b""),
-    )
-    try:
-        await sender.done
-    finally:
-        transport.disconnect()
-        await transport.wait_disconnected()
-
-
-async def cancel_all(stage: Stage) -> None:
-    """Cancel the account's orders, and wait until all have left the book."""
-    async with Client.local(stage.deployment.root) as client:
-        await client.orders.cancel_all(account=stage.account)
-        while await client.queries.open_orders(stage.account):
-            await asyncio.sleep(0.1)
-
-
-async def send_directly(stage: Stage) -> list[float]:
-    """Send the same orders over the binary protocol, one after the other."""
-    durations = []
-    async with Client.local(stage.deployment.root) as client:
-        for _ in range(ONE_BY_ONE):
-            began = time.perf_counter()
-            await client.orders.place(
-                stage.market, Intent.BUY_YES, 1_000, 100, account=stage.account
-            )
-            durations.append(time.perf_counter() - began)
-            await client.orders.cancel_all(account=stage.account)
-    return durations
-
-
-async def follow(stage: Stage) -> dict[str, float]:
-    """Have 1,000 followers while the book changes; return what the web process did."""
-    url = f"ws://{stage.host}:{stage.port}/v1/stream"
-    followers = [await ws_connect(lambda: Counter(stage.market), url) for _ in range(FOLLOWERS)]
-    while Counter.count < FOLLOWERS:
-        await asyncio.sleep(0.1)
-    Counter.count, began = 0, stage.processor_seconds()
-    async with Client.local(stage.deployment.root) as client:
-        for number in range(CHANGES):
-            price = 1_000 + number
-            await client.orders.place(
-                stage.market, Intent.BUY_YES, price, 100, account=stage.account
-            )
-            await asyncio.sleep(1 / RATE)
-    await asyncio.sleep(1)
-    used = stage.processor_seconds() - began
-    for transport, _ in followers:
-        transport.disconnect()
-    return {"messages": Counter.count, "messages_per_cpu_second": Counter.count / used}
-
-
-def measure() -> dict[str, Any]:
-    """Return all figures."""
-    with staged() as stage:
-        uvloop.run(send(stage, 500, CONNECTIONS))
-        processor, began = stage.processor_seconds(), time.perf_counter()
-        uvloop.run(send(stage, ORDERS, CONNECTIONS))
-        took, used = time.perf_counter() - began, stage.processor_seconds() - processor
-        uvloop.run(cancel_all(stage))  # An account may not have the orders of both loads.
-        processor = stage.processor_seconds()
-        uvloop.run(send_on_stream(stage, ORDERS, CONNECTIONS))
-        used_on_stream = stage.processor_seconds() - processor
-        uvloop.run(cancel_all(stage))
-        web = uvloop.run(send(stage, ONE_BY_ONE, 1))
-        direct = uvloop.run(send_directly(stage))
-        shared = uvloop.run(send(stage, ONE_BY_ONE, 1))
-        return {
-            "orders_per_second": round(ORDERS / took),
-            "orders_per_cpu_second": round(ORDERS / used),
-            "websocket_orders_per_cpu_second": round(ORDERS / used_on_stream),
-            "latency_ms": round(1_000 * median(web), 2),
-            "latency_with_another_sender_ms": round(1_000 * median(shared), 2),
-            "direct_latency_ms": round(1_000 * median(direct), 2),
-            **{name: round(value) for name, value in uvloop.run(follow(stage)).items()},
-        }
-
-
-def say_web(found: dict[str, Any]) -> None:
-    """Print the figures."""
-    print_table("web process", ("what", "figure"), list(found.items()))
-
-
-if __name__ == "__main__":
-    figures = measure()
-    say_web(figures)
-    print(json.dumps(figures))
+def main() -> None:
+    """Measure and print."""
+    builds = chosen_builds()
+    with ExitStack() as ending:
+        folder = Path(ending.enter_context(TemporaryDirectory(prefix="quorumbook-bench-")))
+        exchange = ending.enter_context(reference_exchange(folder, _DIFFERENCES))
+        exchange.restart(["node"])  # Forks share memory, and lack a node's huge pages.
+        stage = Stage(exchange, ending)
+        sides = {build.name: partial(stage.measure, build) for build in builds}
+        if shutil.which("etcd"):
+            peer = partial(_measure_etcd, ending.enter_context(running_etcd()))
+            sides = {"etcd": peer, **sides}
+        report(by_turns(sides, setting("ROUNDS", 3)))

@@ -60,7 +60,7 @@ def test_command_that_reproduces_a_case_runs_in_a_shell() -> None:
 
 
 def test_documented_commands_use_the_interpreter_of_the_build() -> None:
-    page = (SOURCES / "docs" / "contributors" / "chaos.md").read_text()
+    page = (SOURCES / "docs" / "contributors" / "testing.md").read_text()
     lines = [
         line
         for line in page.splitlines()

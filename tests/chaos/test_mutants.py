@@ -48,11 +48,14 @@ def test_mutant_patch_applies_once_and_gives_valid_python(mutant: Mutant) -> Non
 
 
 OF_THE_CLUSTER = {
+    "batches wait for the backups",
     "failures of disks are noticed",
     "no node contradicts itself",
+    "no settler halts without a reason",
     "nodes start",
     "peers are understood",
     "replay equals live",
+    "the settlers halt an exchange whose trades cannot settle",
 }
 """What simulated machines say by themselves. Crashes are not among it: any patch may crash."""
 

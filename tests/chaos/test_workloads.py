@@ -4,6 +4,7 @@ from random import Random
 
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import BOOKMAKER, OPERATOR, REPLICA, TRADER, write_one
+from quorumbook.chaos.workloads.tournaments import ACCOMPANYING
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
 from quorumbook.node.protocol.command_frames import CommandFrames
@@ -12,6 +13,7 @@ from quorumbook.node.protocol.command_frames import CommandFrames
 def test_every_command_has_a_workload() -> None:
     """Simulated upgrades send RULES_SET, and the operator's setup the terms of withdrawals."""
     known = {workload.kind for workload in (*TRADER, *OPERATOR, *REPLICA, *BOOKMAKER)}
+    known |= {*ACCOMPANYING}
     sent_by_clients = {kind for kind, size in enumerate(CLIENT_COMMAND_SIZES) if size}
 
     in_set_up = {commands.RULES_SET, commands.WITHDRAWAL_TERMS_SET, commands.SIGNATURES_REQUIRE}

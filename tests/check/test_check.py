@@ -49,8 +49,8 @@ def test_route_gets_the_static_checks_the_quick_tests_and_its_mirror() -> None:
 
 
 def test_guide_gets_the_slow_test_that_follows_it() -> None:
-    assert "tests/docs" in chosen("test", "docs/exchange/tutorial.md")
-    assert "tests/docs/test_tutorial.py" in chosen("test-slow", "docs/exchange/tutorial.md")
+    assert "tests/docs" in chosen("test", "docs/start/tutorial.md")
+    assert "tests/docs/test_tutorial.py" in chosen("test-slow", "docs/start/tutorial.md")
 
 
 def test_page_is_built_and_opened_in_a_browser() -> None:

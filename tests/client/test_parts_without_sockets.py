@@ -199,6 +199,7 @@ EVENT_FIELDS: dict[int, tuple[int, ...]] = {
         layout.FILLED_FILL_ID,
         layout.FILLED_FEE,
         layout.FILLED_INTENT,
+        layout.FILLED_LIMIT,
         layout.FILLED_LIQUIDITY,
     ),
     layout.ORDER_REDUCED: (40, 48, 56, layout.REDUCED_BY, layout.REDUCED_LEAVES),

@@ -54,8 +54,8 @@ def test_shares_and_usdc_are_converted_to_integer_units() -> None:
 
 def test_records_print_enum_names_and_have_decimal_properties() -> None:
     header = Header(2, 7, 0, 1, 1, 0)
-    fill = OrderFilled(header, 1, 2, 3, 4_150, 250, 50, 9, 1_500, Intent.BUY_NO, 9)
-    assert repr(fill).endswith("fee=1500, intent=BUY_NO, liquidity=9)")
+    fill = OrderFilled(header, 1, 2, 3, 4_150, 250, 50, 9, 1_500, Intent.BUY_NO, 4_200, 9)
+    assert repr(fill).endswith("fee=1500, intent=BUY_NO, limit=4200, liquidity=9)")
     assert (fill.price_usdc, fill.shares, fill.shares_left, fill.fee_usdc) == tuple(
         map(Decimal, ("0.415", "2.5", "0.5", "0.0015"))
     )

@@ -2,16 +2,17 @@
 
 import subprocess
 from contextlib import ExitStack, closing
-from pathlib import Path
 
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.operations.machines.server_settings import CONNECTIONS_OF_A_WEB_PROCESS
+from quorumbook.cluster.operations.machines.server_settings import (
+    CONNECTIONS_OF_A_WEB_PROCESS,
+    connections_for,
+)
 from quorumbook.cluster.services.web.venue.history_threads import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.paths import ROOT
-from tests.support.terminal import Terminal
 
 pytestmark = pytest.mark.integration
 
@@ -37,16 +38,15 @@ def test_buffers_follow_the_memory_and_the_log_fits_the_disk(
     assert {f"shared_buffers = {buffers}MB", f"max_wal_size = {log}MB"} <= set(lines)
 
 
-def test_postgresql_takes_the_connections_of_nine_busy_web_processes(tmp_path: Path) -> None:
-    options = "--host a --host b --host c --url trade.example" + 9 * " --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
-    (written,) = (tmp_path / "new/machines").glob("*/postgresql/quorumbook.conf")
+def test_postgresql_takes_the_connections_of_nine_busy_web_processes() -> None:
     assert THREADS + 4 < CONNECTIONS_OF_A_WEB_PROCESS  # The store has four threads.
     server = PostgresqlServer()
     with ExitStack() as ending:
         ending.callback(server.remove)
         with (server.folder / "data/postgresql.conf").open("a") as settings:
-            settings.write(written.read_text() + memory_settings(1_024, 50_000))
+            settings.write(
+                f"max_connections = {connections_for(9)}\n" + memory_settings(1_024, 50_000)
+            )
         server.start()
         database = ending.enter_context(closing(open_database(server.address())))
         busy = [ending.enter_context(database.transaction(read_only=True)) for _ in range(9 * 12)]

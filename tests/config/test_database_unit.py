@@ -7,9 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.operations.launch.safes import write_files
+from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.operations.machines.server_settings import database_setup, listening_at
 from tests.support.namespaces.hosts import DATABASE, PROGRAMS, S3, prepare_outside, start_machine
 from tests.support.namespaces.network import isolated_network
-from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.soak
@@ -41,15 +43,15 @@ def test_database_answers_after_a_reboot_with_a_late_address_and_after_a_crash(
     outside = tmp_path / "outside"
     with isolated_network(tmp_path / "machines", S3, PROGRAMS) as network:
         prepare_outside(outside)
-        Terminal(tmp_path / "exchange")(
-            *("create", *(f"--host=10.0.0.{number}" for number in (111, 112, 113))),
-            *("--web", "10.0.0.104", "--proxy", "10.0.0.104", "--database", ADDRESS),
-            *("--backups", "none"),
-            *("--url", "https://trade.example", "--certificate", str(outside / "trade.pem")),
-        )
+        files = {
+            "units": "",
+            "postgresql/setup.sql": database_setup("", new_passwords()),
+            "postgresql/quorumbook.conf": f"{listening_at(ADDRESS)}max_connections = 116\n",
+        }
+        write_files(tmp_path, {f"first/{name}": text.encode() for name, text in files.items()})
         machine = start_machine(network, DATABASE, outside, has_systemd=True)
         (machine.root / "etc/systemd/system/vpn.service").write_text(VPN)
-        folder, archive = tmp_path / "exchange/machines" / ADDRESS, machine.root / "root/given.tar"
+        folder, archive = tmp_path / "first", machine.root / "root/given.tar"
         subprocess.run(["tar", "-C", folder, "-cf", archive, "."], check=True)
         machine.run(f"ip address add {ADDRESS}/24 dev eth0; systemctl enable -q vpn postgresql")
         machine.run("/opt/quorumbook/config/deployment/install.sh < /root/given.tar")

@@ -11,6 +11,7 @@ from typing import Final
 
 import pytest
 
+from tests.cluster.services.webhooks.test_sending import Site
 from tests.support.arbitrum.exchange import metric
 from tests.support.free_ports import free_ports
 from tests.support.history.nats_server import nats_server
@@ -112,3 +113,19 @@ def test_exporter_raises_an_alert_while_it_gets_no_new_rows(
         alerts.await_firing({"QuorumbookHistoryNotExported"})
         with running(cluster, recorder, "record"):
             alerts.await_clear()
+
+
+def test_dead_receiver_of_webhooks_and_unreadable_history_raise_alerts(
+    cluster: Terminal, tmp_path: Path
+) -> None:
+    (tmp_path / "site").mkdir()
+    site = Site(tmp_path / "site")  # Its events are old, so a queue is behind at once.
+    history = sqlite3.connect(site.data / "history" / "history.db", isolation_level=None)
+    with closing(history), watched(cluster, tmp_path, site.metrics) as (_, alerts), site.sender():
+        alerts.await_firing({"QuorumbookWebhooksBehind"})
+        with site.receiver("backend"), site.receiver("chat"):
+            alerts.await_clear()
+        history.execute("UPDATE history_source SET mismatch = 'of another log'")
+        alerts.await_firing({"QuorumbookWebhooksStopped"})
+        history.execute("UPDATE history_source SET mismatch = ''")
+        alerts.await_clear()

@@ -36,7 +36,7 @@ pytestmark = pytest.mark.integration
 
 UNITS: Final = sorted((ROOT / "config" / "deployment").glob("*.service"))
 EXPOSURE_MAX: Final = 1.2
-"""As docs/exchange/deployment.md says; 10 is a service without any protection."""
+"""As docs/operate/servers.md says; 10 is a service without any protection."""
 EXPOSURE_OF_ROOT_MAX: Final = 3.0
 """For the two jobs that timers run as root."""
 HOSTS: Final = [word for last in (1, 2, 3) for word in ("--host", f"127.0.0.{last}")]

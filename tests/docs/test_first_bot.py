@@ -11,20 +11,29 @@ import sys
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
 from quorumbook.client.local_cluster import find_cluster
+from quorumbook.cluster.cli.app import app
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.runtime.local.processes import stop_all
-from tests.docs.test_play_launch import type_in
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
-PAGE = (ROOT / "docs" / "traders" / "binary-bot.md").read_text()
+PAGE = (ROOT / "docs" / "traders" / "python.md").read_text().partition("\n## Read the history")[0]
 WEB_PAGE = (ROOT / "docs" / "traders" / "first-bot.md").read_text()
 DATA = Path(".quorumbook-bot")
+
+
+def type_in(block: str, base_port: int) -> None:
+    for line in block.splitlines():
+        program, *words = shlex.split(line)
+        words += ["--base-port", str(base_port)] * (words[0] == "up")
+        result = CliRunner().invoke(app, words)
+        assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
 
 
 def blocks(language: str, page: str = PAGE) -> list[str]:
@@ -39,7 +48,7 @@ def in_new_terminal(block: str, base_port: int, monkeypatch: pytest.MonkeyPatch)
     type_in(commands, base_port)
 
 
-def test_web_bot_prints_what_its_page_shows(
+def test_web_bot_prints_what_its_page_shows_and_the_readme_places_an_order(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -60,6 +69,9 @@ def test_web_bot_prints_what_its_page_shows(
             finally:
                 bot.kill()
         assert printed == blocks("text", WEB_PAGE)
+        export = run.partition("\n")[0]
+        readme = f"{export}\npython {ROOT}/docs/examples/first_order.py"
+        assert "buying yes at 0.4" in subprocess.check_output(["sh", "-c", readme], text=True)
     finally:
         if holds_cluster(DATA):
             stop_all(open_deployment(DATA))
@@ -71,7 +83,7 @@ def test_bot_prints_what_the_page_shows(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 def follow_first_bot(base_port: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Follow steps 1 to 3 in the current folder, and compare what the bot prints."""
+    """Follow "Practise on your machine" in this folder, and compare what the bot prints."""
     start, run, trade = blocks("sh")
     try:
         in_new_terminal(start, base_port, monkeypatch)

@@ -19,9 +19,11 @@ from tests.support.namespaces.launching import (
     add_house,
     add_programs,
     admit_traders,
+    allow_origin,
     await_settled,
     block_a_country,
     describe,
+    is_allowed_origin,
     launch,
     lose_all_machines,
     make_api_keys,
@@ -39,6 +41,7 @@ from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 _CLAIMER = {"quorumbook-claimer": 1}
+_ORIGIN = "https://app.example"
 
 
 def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
@@ -69,7 +72,9 @@ def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_pa
         await_targets(world.team.machines[DATABASE], jobs | _CLAIMER | {"quorumbook-machine": 9})
 
 
-def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path: Path) -> None:
+def test_small_exchange_is_changed_upgraded_and_restored_without_its_founder(
+    tmp_path: Path,
+) -> None:
     with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         team, heartbeat = world.team, Notice("heartbeat", "Watchdog", "firing")
         describe(world)
@@ -98,9 +103,28 @@ def test_small_exchange_outlives_its_web_machine_and_its_first_operator(tmp_path
 
         assert standing(world, "US") != standing(world, "CH") == "ok"
         assert world.accounts() == accounts
-        withdraw(world)
         team.type(SERVER, "curl -fsS http://10.0.0.8:7404/readyz; quorumbook machine sync")
         jobs = {**JOBS, "quorumbook-web": 1, "quorumbook-settler": 3, "quorumbook-machine": 4}
         await_targets(team.machines[SERVER], jobs | _CLAIMER)
         wait_until(lambda: heartbeat in world.notices, WAIT_SECONDS, every=5)
+
         add_house(world, 14)
+        assert not is_allowed_origin(world, _ORIGIN)
+        allow_origin(world, _ORIGIN)
+        assert is_allowed_origin(world, _ORIGIN)
+        keys = world.nodes_keys()
+        replace(world, 13)
+        assert len(world.nodes_keys() ^ keys) == 4
+        upgrade(world, refused_most=0.5)  # Its only web process restarts.
+        await_settled(world)
+        accounts = world.accounts()
+
+        lose_all_machines(world)
+        restore(world)
+        assert world.accounts() == accounts
+        resume(world)
+        trade(world)
+        assert is_allowed_origin(world, _ORIGIN)
+        assert standing(world, "US") != standing(world, "CH") == "ok"
+        team.type(14, "systemctl is-active quorumbook-maker")
+        withdraw(world)

@@ -24,7 +24,7 @@ add rule ip cloud out ip daddr 10.0.0.111 dnat to 10.0.0.11
 
 
 def test_first_deposit_takes_at_most_40_command_lines_on_all_machines_together() -> None:
-    page = (ROOT / "docs/exchange/real-money-launch.md").read_text().partition("\n## 6.")[0]
+    page = (ROOT / "docs/start/real-money-launch.md").read_text().partition("\n## 6.")[0]
     blocks = re.findall(r"(?s)```(?:sh|bash)\n(.*?)```", page)
     # Install, the server's packages, keys, check, rehearse, launch, join, approve, markets.
     machines = (7, 1, 3, 1, 1, 1, 4, 2, 1)

@@ -1,7 +1,8 @@
 """The reference of metrics is what the programs expose."""
 
-from tests.support.monitoring.metrics_page import PAGE, page
+from tests.support.monitoring.metrics_page import pages
 
 
 def test_metrics_page_is_up_to_date() -> None:
-    assert PAGE.read_text() == page(), "run python -m tests.support.monitoring.metrics_page"
+    for file, text in pages().items():
+        assert file.read_text() == text, "run python -m tests.support.monitoring.metrics_page"

@@ -1,56 +1,51 @@
-"""The page for founders, run as shown: its files, its commands, and Caddy with its settings."""
+"""The guide for play money, run as shown, on machines that are namespaces with real systemd."""
 
+import json
 import os
 import re
-import shlex
 import shutil
+import socket
 import ssl
-import subprocess
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing
 from http.client import HTTPException, HTTPSConnection
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import pytest
-from click.testing import CliRunner
 
-from quorumbook.cluster.cli.app import app
-from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.cluster.operations.deploy.programs import WEB
-from quorumbook.cluster.runtime.local.deployment import (
-    DEFAULT_BASE_PORT,
-    holds_cluster,
-    open_deployment,
-)
-from quorumbook.cluster.runtime.local.processes import stop_all
-from tests.support.free_ports import free_ports
+from tests.support.history.postgresql_server import find_programs
+from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
+from tests.support.namespaces.hosts import OPERATOR, PROGRAMS, S3, SERVER, URL, prepare_outside
+from tests.support.namespaces.network import isolated_network
+from tests.support.namespaces.team import Team
 from tests.support.paths import ROOT
+from tests.support.releases import commit_release
+from tests.support.s3_server import running_s3
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet
 from tests.support.web.play_exchange import await_grant
 
-pytestmark = [pytest.mark.integration, pytest.mark.slow]
+pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
-PAGE = ROOT / "docs" / "exchange" / "play-launch.md"
-DATA = Path(".quorumbook")
-FILES = {"csv": "markets.csv", "toml": "site.toml"}
-ONLY_HERE = """{
-    admin off
-    skip_install_trust
-    auto_https disable_redirects
-    default_bind 127.0.0.1
-}
-"""
-"""Caddy then changes nothing on this machine, and listens only on loopback."""
+PAGE = (ROOT / "docs/start/play-launch.md").read_text().replace("play.example", "trade.example")
+MARKETS, FILE, HOSTS = re.findall(r"(?s)```(?:csv|toml)\n(.*?)```", PAGE)
+LAUNCH, INVITE, RUN, APPLY, UPGRADE = blocks_of("../start/play-launch.md")
+RESTORE = blocks_of("../on-call/restore.md")[4]
+CERTIFICATE = " --certificate trade.pem"
+"""Without it, the proxy would ask Let's Encrypt."""
+ORDER = {"market": 2, "side": "buy", "outcome": "yes", "price": "0.7", "shares": "10"}
 
 
 class Stranger(Browser):
-    """Speaks TLS, and believes only the authority of this test's Caddy."""
+    """Reaches the proxy with TLS, and believes only this test's authority."""
+
+    authority: Path
 
     def send(self, method: str, path: str, content: bytes, headers: dict[str, str]) -> Answer:
-        context = ssl.create_default_context(cafile="caddy/pki/authorities/local/root.crt")
-        with closing(HTTPSConnection(urlsplit(self.url).netloc, context=context)) as connection:
+        context = ssl.create_default_context(cafile=self.authority)
+        with closing(HTTPSConnection("trade.example")) as connection:
+            plain = socket.create_connection((f"10.0.0.{SERVER}", 443))
+            connection.sock = context.wrap_socket(plain, server_hostname="trade.example")
             connection.request(method, path, content or None, {"Origin": self.url, **headers})
             answer = connection.getresponse()
             found = {name.lower(): value for name, value in answer.getheaders()}
@@ -63,82 +58,123 @@ class Stranger(Browser):
             return False
 
 
-def type_in(block: str, base_port: int) -> list[str]:
-    outputs = []
-    for line in block.splitlines():
-        program, *words = shlex.split(line)
-        words += ["--base-port", str(base_port)] * (words[0] == "up")
-        result = CliRunner().invoke(app, words)
-        assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
-        outputs.append(result.stdout)
-    return outputs
+@pytest.fixture
+def team(tmp_path: Path) -> Iterator[Team]:
+    if find_programs() is None:
+        pytest.skip("PostgreSQL is not installed: apt install postgresql")
+    with isolated_network(tmp_path / "machines", S3, (*PROGRAMS, "git", "make")) as network:
+        prepare_outside(tmp_path / "outside")
+        commit_release(tmp_path / "outside/source", "1")
+        yield Team(network, tmp_path / "outside", "")
 
 
-@contextmanager
-def caddy(settings: str) -> Iterator[None]:
-    Path("Caddyfile").write_text(ONLY_HERE.removesuffix("}\n") + settings.removeprefix("{\n"))
-    homes = dict.fromkeys(("HOME", "XDG_DATA_HOME", "XDG_CONFIG_HOME"), str(Path.cwd()))
-    with subprocess.Popen(["caddy", "run"], env={"PATH": os.environ["PATH"], **homes}) as proxy:
-        try:
-            yield
-        finally:
-            proxy.kill()
+def add_server(team: Team, file: str = FILE) -> None:
+    team.add(SERVER).run("mkdir -p /var/backups; mount -t tmpfs none /var/backups")
+    home = team.home(SERVER)
+    (home / "markets.csv").write_text(MARKETS)
+    (home / "exchange.toml").write_text(file)
+    shutil.copy(ROOT / "config/examples/pictures/rocket.png", home / "logo.png")
 
 
-def join_and_bet(stranger: Stranger, link: str) -> None:
-    page = stranger("GET", link.removeprefix(stranger.url)).content.decode()
+def join_and_bet(team: Team) -> Stranger:
+    stranger = Stranger(URL)
+    stranger.authority = team.outside / "authority.pem"
+    wait_until(stranger.is_served, WAIT_SECONDS)
+    link = re.findall(r"https://\S+", team.type(SERVER, INVITE))[0]
+    page = stranger("GET", link.removeprefix(URL)).content.decode()
     assert 'content="Acme Forecasts (play money)"' in page
-    (picture,) = re.findall(rf'og:image" content="{stranger.url}(\S+)"', page)
+    (picture,) = re.findall(rf'og:image" content="{URL}(\S+)"', page)
     assert stranger("GET", picture).headers["content-type"].startswith("image/")
-    assert stranger("GET", "/metrics").status == 403
-
     stranger.log_in(Wallet(os.urandom(32)))
     assert stranger("POST", "/v1/play/join", {}).json["code"] == "invitation_required"
     await_grant(stranger, link)
-    wait_until(lambda: bool(stranger("GET", "/v1/markets/2/book").json["asks"]))
-    order = {"market": 2, "side": "buy", "outcome": "yes", "price": "0.7", "shares": "10"}
-    assert stranger("POST", "/v1/orders", order).json["filled"] == "10"
+    wait_until(lambda: bool(stranger("GET", "/v1/markets/2/book").json["asks"]), WAIT_SECONDS)
+    assert stranger("POST", "/v1/orders", ORDER).json["filled"] == "10"
+    return stranger
 
 
-@pytest.mark.skipif(not shutil.which("caddy"), reason="needs Debian's package caddy")
-def test_founder_gets_an_exchange_with_its_own_name_behind_tls(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
-    base_port, (port,) = free_base_port(), free_ports(1)
-    text = PAGE.read_text().replace("play.example", f"localhost:{port}")
-    text = text.replace("/mnt/backups", str(tmp_path / "backups"))
-    text = text.replace(f":{WEB.port_of(DEFAULT_BASE_PORT)}", f":{WEB.port_of(base_port)}")
-    blocks = re.findall(r"```(\w*)\n(.*?)```", text, re.DOTALL)
-    (proxy,) = (block for language, block in blocks if language == "caddyfile")
-    # The installation is that of this test run.
-    _, start, invite, run = (block for language, block in blocks if language == "sh")
-    for language, block in blocks:
-        if language in FILES:
-            Path(FILES[language]).write_text(block)
-    shutil.copy(ROOT / "config" / "examples" / "pictures" / "rocket.png", "logo.png")
-    stranger = Stranger(f"https://localhost:{port}")
-    try:
-        assert type_in(start, base_port)[0].endswith(f"open {stranger.url}\n")
-        with caddy(proxy):
-            wait_until(stranger.is_served)
-            join_and_bet(stranger, type_in(invite, base_port)[0].strip())
-            link, shown, status = type_in(run, base_port)
-        assert f"{stranger.url}/login" in link
-        assert "users: 1;" in shown
-        assert "First season" in shown
-        assert "granter" in status
-        type_in("quorumbook account create bot --deposit 10", base_port)
-        for words in (
-            "account list",
-            "account show 2",
-            "account deposit 2 5",
-            "fees list",
-            "agent create bot scout --spend 5",
-        ):
-            (text,) = type_in(f"quorumbook {words}", base_port)
-            assert ("acorns" in text, "USDC" in text) == (True, False), text
-    finally:
-        if holds_cluster(DATA):
-            stop_all(open_deployment(DATA))
+def launch_one_server(team: Team) -> Stranger:
+    add_server(team)
+    team.type(SERVER, LAUNCH.replace("exchange.toml", f"exchange.toml{CERTIFICATE}"))
+    return join_and_bet(team)
+
+
+def test_founder_gets_an_exchange_with_its_own_name_behind_tls(team: Team) -> None:
+    launch_one_server(team)
+
+    shown = team.type(SERVER, RUN)
+    for text in (f"{URL}/login", "users: 1;", "First season", "granter", "kind: play"):
+        assert text in shown
+    accounts = team.type(SERVER, "quorumbook account list --data ~/exchange")
+    assert ("acorns" in accounts, "USDC" in accounts) == (True, False)
+    assert len(list(team.home(SERVER).glob("*.safe"))) == 2
+
+
+def test_one_server_is_changed_upgraded_and_restored(team: Team) -> None:
+    stranger, home = launch_one_server(team), team.home(SERVER)
+    (home / "exchange.toml").write_text(f'{FILE}\n[web]\ncors_origins = ["https://app.example"]\n')
+    (home / "markets.csv").write_text(f"{MARKETS}Rain?,Rain?,,in 9d,50%,100,Weather,1\n")
+    team.type(SERVER, APPLY.replace("exchange.toml", "exchange.toml --yes"))
+    wait_until(stranger.is_served, WAIT_SECONDS)
+    wait_until(lambda: bool(stranger("GET", "/v1/markets/4/book").json.get("asks")), WAIT_SECONDS)
+    team.type(
+        SERVER, "until grep -q app.example /var/lib/quorumbook/web-1/web.toml; do sleep 1; done"
+    )
+
+    shutil.rmtree(team.outside / "source")
+    commit_release(team.outside / "source", "2")
+    shutil.rmtree(home / "source")
+    shutil.copytree(team.outside / "source", home / "source", symlinks=True)
+    team.type(SERVER, UPGRADE)
+    assert team.type(SERVER, "cat /opt/quorumbook/VERSION") == "2"
+    wait_until(stranger.is_served, WAIT_SECONDS)
+    cash = stranger("GET", "/v1/balances").json["cash"]
+
+    team.type(SERVER, "quorumbook safe write --data ~/exchange; quorumbook safe write")
+    team.type(SERVER, "quorumbook machine dump; systemctl stop 'quorumbook-backup@*'")
+    team.type(SERVER, "tar -C /var/backups -cf backups.tar quorumbook")
+    kept = {"backups.tar": (home / "backups.tar").read_bytes()}
+    for name, owner in (("OWN_SAFE", "founder"), ("SERVERS_SAFE", "127")):
+        kept[name] = max(home.glob(f"{owner}*.safe")).read_bytes()
+    team.machines.pop(SERVER).lose_power()
+    add_server(team)
+    for name, content in kept.items():
+        (team.home(SERVER) / name).write_bytes(content)
+    team.type(SERVER, "tar -C /var/backups -xf backups.tar; rm exchange.toml markets.csv logo.png")
+    team.type(SERVER, RESTORE.replace("restore", f"restore{CERTIFICATE}", 1))
+    wait_until(stranger.is_served, WAIT_SECONDS)
+    assert "app.example" in team.type(SERVER, "cat /var/lib/quorumbook/web-1/web.toml")
+    account = json.loads(team.type(SERVER, "quorumbook account list --json --data ~/exchange"))
+    assert cash != "1000"
+    assert len(account) >= 3
+
+
+def test_three_servers_are_launched_and_a_node_is_replaced(team: Team, tmp_path: Path) -> None:
+    with running_s3(tmp_path / "s3", host=S3) as s3:
+        hosts = HOSTS.replace("10.0.0.11", f"10.0.0.{SERVER}")
+        file = FILE.replace("/var/backups/quorumbook", "s3://backups/play")
+        add_server(team, f"{file}\n{hosts}")
+        for number in (OPERATOR, 12, 13):
+            team.add(number)
+        for name in ("exchange.toml", "markets.csv", "logo.png"):
+            shutil.copy(team.home(SERVER) / name, team.home(OPERATOR))
+        team.export(OPERATOR, s3.environment)
+        launching, importing = LAUNCH.splitlines()
+        team.begin(OPERATOR, launching)
+        for number in (SERVER, 12, 13):
+            team.accept(OPERATOR, number, "quorumbook join")
+        team.call([OPERATOR], (SERVER, 12, 13))
+        team.finish()
+        team.type(OPERATOR, importing)
+        stranger = join_and_bet(team)
+
+        team.machines.pop(13).lose_power()
+        team.add(13)
+        team.begin(OPERATOR, "quorumbook apply --replace 10.0.0.13")
+        team.accept(OPERATOR, 13, "quorumbook join --safe SAFE")
+        team.call([OPERATOR], [13])
+        team.finish()
+        team.machines.pop(12).lose_power()
+        wait_until(
+            lambda: stranger("POST", "/v1/orders", ORDER).status < 300, WAIT_SECONDS, every=3
+        )

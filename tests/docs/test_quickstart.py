@@ -1,4 +1,4 @@
-"""The README's example, run as shown."""
+"""The example of the operator's client, run as shown."""
 
 import asyncio
 import re
@@ -51,5 +51,5 @@ def test_quickstart_example_places_an_order_and_prints_the_depth(tmp_path: Path)
     assert second.startswith("order 2 ")
 
 
-def test_readme_contains_the_quickstart_example() -> None:
-    assert f"```python\n{EXAMPLE.read_text()}```" in (ROOT / "README.md").read_text()
+def test_manual_contains_the_quickstart_example() -> None:
+    assert f"```python\n{EXAMPLE.read_text()}```" in (ROOT / "docs/traders/python.md").read_text()

@@ -13,8 +13,8 @@ ROOT = FOLDER.parent
     "pages",
     [
         ["security.md", "compromised-machines.md"],
-        ["vault-version-3.md"],
-        ["../exchange/old-vaults.md"],
+        ["audit.md"],
+        ["../operate/old-vaults.md"],
     ],
 )
 def test_every_test_named_in_the_security_page_exists(pages: list[str]) -> None:

@@ -34,9 +34,9 @@ from tests.support.waiting import wait_until
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 
 HOSTS: Final = re.findall(
-    r"(?s)```toml\n(.*?)```", (ROOT / "docs/exchange/database.md").read_text()
+    r"(?s)```toml\n(.*?)```", (ROOT / "docs/operate/database.md").read_text()
 )[0]
-STATUS, PROMOTE, FOLLOW = (one.strip() for one in blocks_of("../on-call/database.md"))
+STATUS, PROMOTE, FOLLOW = (one.strip() for one in blocks_of("../on-call/servers.md"))
 _REVOKED: Final = "SELECT count(*) FROM web_keys WHERE revoked_at > 0"
 _CURL: Final = "cd /media; export CURL_CA_BUNDLE=authority.pem\n"
 

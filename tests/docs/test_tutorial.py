@@ -21,9 +21,9 @@ from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
-TUTORIAL = ROOT / "docs" / "exchange" / "tutorial.md"
+TUTORIAL = ROOT / "docs" / "start" / "tutorial.md"
 DATA = Path(".quorumbook")
-README_DATA = Path(".quorumbook-quickstart")
+QUICKSTART_DATA = Path(".quorumbook-quickstart")
 
 
 def type_in(line: str) -> None:
@@ -34,9 +34,9 @@ def type_in(line: str) -> None:
     assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
 
 
-def follow_readme(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Run the README's example, whose exchange must not get in the tutorial's way."""
-    section = (ROOT / "README.md").read_text().partition("## Trade from Python")[2]
+def follow_quickstart(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run the operator's example, whose exchange must not get in the tutorial's way."""
+    section = (ROOT / "docs/traders/python.md").read_text().partition("## Act as the operator")[2]
     _, export, up, run, down, unset = section.split("```")[1].strip().splitlines()
     name, value = export.removeprefix("export ").split("=")
     monkeypatch.setenv(name, value)
@@ -63,7 +63,7 @@ def test_tutorial_lists_trades_and_resolves_a_market_and_the_first_bot_follows(
     monkeypatch.delenv("QUORUMBOOK_DATA", raising=False)
     *blocks, (_, last) = re.findall(r"```(\w*)\n(.*?)```", TUTORIAL.read_text(), re.DOTALL)
     try:
-        follow_readme(monkeypatch)
+        follow_quickstart(monkeypatch)
         for language, text in blocks:
             if language == "toml":
                 with Path("markets.toml").open("a") as file:
@@ -76,5 +76,5 @@ def test_tutorial_lists_trades_and_resolves_a_market_and_the_first_bot_follows(
             type_in(line)
         follow_first_bot(open_deployment(DATA).base_port, monkeypatch)
     finally:
-        for folder in filter(holds_cluster, (README_DATA, DATA)):
+        for folder in filter(holds_cluster, (QUICKSTART_DATA, DATA)):
             stop_all(open_deployment(folder))

@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any, Final
 
 from quorumbook.cluster.operations.launch import operator_folder
-from quorumbook.cluster.operations.launch.installing import replicas_of
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.proposing import operators_secrets
 from quorumbook.cluster.operations.launch.restored_data import confirmed_point, open_backups
 from quorumbook.cluster.operations.launch.safes import open_safe
+from quorumbook.cluster.operations.launch.settings import replicas_of
 from tests.released import comparison
 from tests.released.installed import Installed, pack, replayed, unpack
 from tests.released.release import Release

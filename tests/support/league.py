@@ -45,6 +45,22 @@ max_age = "11s"
 pause = "5s"
 in_play = true
 """
+LINE_ODDS = """
+[matches.odds.spreads]
+line = "/spread/0"
+home_odds = "/spread/1"
+away_odds = "/spread/2"
+[matches.odds.totals]
+line = "/total/0"
+over_odds = "/total/1"
+under_odds = "/total/2"
+"""
+
+
+def with_lines(source: str) -> str:
+    """Return the table of a league with a spread and a total."""
+    keys = 'lines = ["spread", "total"]\nline_challenge = "30s"\n'
+    return source.replace("[[matches]]\n", f"[[matches]]\n{keys}")
 
 
 def game(name: int, starts: int, **fields: object) -> dict[str, Any]:

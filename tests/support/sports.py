@@ -165,7 +165,8 @@ def settings(example: str, url: str, **keys: object) -> str:
 
 
 def with_keys(text: str, url: str, /, **keys: object) -> str:
-    """Return the whole text of a shipped file with such changes."""
+    """Return the whole text of a shipped file with such changes. It has only the `lines` given."""
+    keys = {"lines": []} | keys
     text = re.sub(r'(?m)^((?:json|by_id) = ")https://[\w.-]+', rf"\g<1>{url}", text).replace(
         '"pictures/', f'"{EXAMPLES}/pictures/'
     )

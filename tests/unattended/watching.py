@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Final
 from urllib.parse import quote
 
-from quorumbook.cluster.operations.machines.placement import PROMETHEUS_PORT
+from quorumbook.cluster.operations.public_file.placement import PROMETHEUS_PORT
 from quorumbook.node.confirmation.history import POINTS_KEPT
 from quorumbook.node.machine import DIGESTS_KEPT
 from tests.support.namespaces.hosts import SERVER

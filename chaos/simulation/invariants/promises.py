@@ -10,6 +10,7 @@ from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.node.domain import commands
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.event_results import winner_places
 from quorumbook.node.domain.terms import BUY_NO, BUY_YES, NET, REDUCE_ONLY, SELL_NO
 from quorumbook.node.protocol.fields import field_i32, field_i64
 
@@ -44,6 +45,7 @@ class PromisesAreKept(Invariant):
         """YES less NO of an account in a market: pairs that come or go change nothing."""
         self._outcomes: dict[int, list[int]] = {}
         """The markets of each event."""
+        self._left_out: list[int] = []
 
     def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Follow the entry: what its orders promise, then its events."""
@@ -69,7 +71,7 @@ class PromisesAreKept(Invariant):
     def filled(self, event: LogEvent) -> None:
         """Count a fill, and compare it with the order's limits."""
         account, market = event.stream, event.i32(layout.ORDER_MARKET)
-        order, intent = event.i64(layout.ORDER_ID), event.i32(layout.FILLED_INTENT)
+        order, intent = event.i64(layout.ORDER_ID), event.i32(layout.FILLED_INTENT) & 0xFFFF
         lots = event.i64(layout.FILLED_LOTS)
         held = self._change(account, market, lots if intent in {BUY_YES, SELL_NO} else -lots)
         promise = self._promised.get(order)
@@ -96,18 +98,29 @@ class PromisesAreKept(Invariant):
         gone = event.i64(layout.REDEEMED_NO) - event.i64(layout.REDEEMED_YES)
         self._change(event.stream, event.i32(layout.REDEEMED_MARKET), gone)
 
+    @on_event(layout.OUTCOMES_LEFT_OUT)
+    def left_out(self, event: LogEvent) -> None:
+        """Store which outcomes the next conversion or merge does not change."""
+        start = layout.OUTCOMES_LEFT_OUT_OUTCOMES
+        self._left_out = winner_places(event.frame[start : layout.OUTCOMES_LEFT_OUT_SIZE])
+
+    def _remaining(self, event: int) -> list[int]:
+        left_out, self._left_out = self._left_out, []
+        outcomes = enumerate(self._outcomes[event])
+        return [market for place, market in outcomes if place not in left_out]
+
     @on_event(layout.CONVERTED)
     def converted(self, event: LogEvent) -> None:
         """Count a conversion: NO of the given outcomes is removed, YES of all others is added."""
         lots = event.i64(layout.CONVERTED_LOTS)
-        for market in self._outcomes[event.i32(layout.CONVERTED_EVENT)]:
+        for market in self._remaining(event.i32(layout.CONVERTED_EVENT)):
             self._change(event.stream, market, lots)
 
     @on_event(layout.OUTCOMES_MERGED)
     def merged(self, event: LogEvent) -> None:
         """Count a merge of outcomes: YES of each is removed."""
         lots = event.i64(layout.OUTCOMES_MERGED_LOTS)
-        for market in self._outcomes[event.i32(layout.OUTCOMES_MERGED_EVENT)]:
+        for market in self._remaining(event.i32(layout.OUTCOMES_MERGED_EVENT)):
             self._change(event.stream, market, -lots)
 
     def _change(self, account: int, market: int, lots: int) -> int:

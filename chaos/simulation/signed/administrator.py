@@ -1,8 +1,8 @@
 """The person on call for a simulated exchange, who does what the runbook says and nothing else.
 
 The steps are those of "A batch is not confirmed" in `docs/on-call/settlement.md`, and the last one
-of "Replace a machine" in `docs/exchange/members.md`. If an exchange does not settle with them, the
-product or the runbook has a fault.
+of "Replace a machine" in `docs/operate/bare-nodes.md`. If an exchange does not settle with them,
+the product or the runbook has a fault.
 """
 
 import asyncio

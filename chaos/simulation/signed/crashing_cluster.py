@@ -59,7 +59,7 @@ class CrashingCluster(SignedCluster):
         """How much was simulated, by name."""
         return super().work | {"points accepted": self.administrator.accepted}
 
-    # Changes of the members, as in `docs/exchange/members.md`.
+    # Changes of the members, as in `docs/operate/bare-nodes.md`.
 
     def add_host(self, listed: Membership) -> Host:
         """Return a new machine with what `members install` writes, and without a settler."""

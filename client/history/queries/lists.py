@@ -174,8 +174,6 @@ class ListQueries(Reader):
 
     def order(self, account: int, order_id: int) -> PastOrder | None:
         """Return one of an account's orders, or None if the history does not have it."""
-        if order_id >= 1 << 63:
-            return None
         with self._reading() as transaction:
             return read_order(transaction, account, order_id)
 
@@ -196,7 +194,7 @@ class ListQueries(Reader):
         return None
 
     def find_order(self, order_id: int) -> PastOrder | None:
-        """Return an order of any account. This takes one look-up for each account."""
+        """Return an order of any account, or None if the history does not have it."""
         with self._reading() as transaction:
             return read_order(transaction, None, order_id)
 

@@ -17,12 +17,15 @@ from quorumbook.client.history.candles import (
     read_price_moves,
     read_volumes,
 )
+from quorumbook.client.history.event_log import WHOLE_ENTRY
 from quorumbook.client.history.markets import closing_times_of, read_closing_times, read_markets
 from quorumbook.client.history.moments import (
     FOREVER_NS,
     check_kept,
     checked_index,
+    read_moment,
 )
+from quorumbook.client.history.past_books import books_at
 from quorumbook.client.history.queries.reading import Reader
 from quorumbook.client.history.records import (
     BookRecord,
@@ -118,12 +121,22 @@ class MarketQueries(Reader):
         with self._reading() as transaction:
             return closing_times_of(transaction, markets)
 
-    def book(self, market: int, log_index: int = 0) -> BookRecord:
-        """Return a market's depth after a log entry, by default the last recorded one."""
+    def book(
+        self, market: int, log_index: int = 0, *, ordinal: int = WHOLE_ENTRY, at_ns: int = 0
+    ) -> BookRecord:
+        """Return a market's depth after a log entry, by default the last recorded one.
+
+        With a fill's `ordinal`, it is the depth that this fill met. With `at_ns`, it is that at a
+        time, and the answer's `log_index` is 0.
+        """
         with self._reading() as transaction:
-            index = checked_index(transaction, log_index)
-            check_kept(transaction, index)
-            levels = levels_at(transaction, market, index)
+            if at_ns:
+                moment = read_moment(transaction, log_index, at_ns)
+                index, levels = 0, books_at(transaction, [market], moment)[market]
+            else:
+                index = checked_index(transaction, log_index)
+                check_kept(transaction, index)
+                levels = levels_at(transaction, market, index, ordinal)
         bids = sorted(((price, lots) for (side, price), lots in levels.items() if side == BID))
         asks = sorted(((price, lots) for (side, price), lots in levels.items() if side == ASK))
         return BookRecord(market, index, bids[::-1], asks)

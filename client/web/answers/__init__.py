@@ -13,6 +13,7 @@ from quorumbook.client.web.answers.account import (
     KeyName,
     Portfolio,
     Position,
+    Profit,
     Subaccount,
 )
 from quorumbook.client.web.answers.markets import (
@@ -20,12 +21,15 @@ from quorumbook.client.web.answers.markets import (
     Evidence,
     Fee,
     Market,
+    MatchLine,
+    Note,
     PlayMoney,
     Proposal,
     Score,
     SeriesPeriod,
     Status,
     TextChange,
+    ValueRange,
     Vault,
 )
 from quorumbook.client.web.answers.orders import (
@@ -76,6 +80,8 @@ __all__ = [
     "LegOnOffer",
     "LegsOnOffer",
     "Market",
+    "MatchLine",
+    "Note",
     "OpenOrder",
     "OwnFill",
     "Parlay",
@@ -87,6 +93,7 @@ __all__ = [
     "Portfolio",
     "Position",
     "PricedLeg",
+    "Profit",
     "Proposal",
     "RecordedOrder",
     "Score",
@@ -95,5 +102,6 @@ __all__ = [
     "Subaccount",
     "TextChange",
     "Trade",
+    "ValueRange",
     "Vault",
 ]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from quorumbook.client.web.answers.orders import OpenOrder
-from quorumbook.client.web.values import Time
+from quorumbook.client.web.values import ProfitPoint, Time
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -184,3 +184,11 @@ class Portfolio:
     realized: Decimal | None
     agents_profit: Decimal | None
     holdings: list[Holding]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Profit:
+    """Realized profit after fees, by average cost: now, and after each time in `data`."""
+
+    realized: Decimal
+    data: list[ProfitPoint]

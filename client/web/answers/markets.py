@@ -103,6 +103,34 @@ class Evidence:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class MatchLine:
+    """A line of a match. YES is the home team, or Over."""
+
+    kind: str
+    number: Decimal
+    home: str
+    away: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ValueRange:
+    """YES wins if a source's value is at least `low`, and below `high`. Null means no limit."""
+
+    low: Decimal | None
+    high: Decimal | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Note:
+    """A dated clarification of the rules. `hash` is the SHA-256 of `text`, as it is in the log."""
+
+    market: int | None
+    added_at: Time
+    hash: str
+    text: str | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Market:
     """A market. `result` is what a YES share pays, once that is final."""
 
@@ -151,6 +179,9 @@ class Market:
     sides: list[str] | None = None
     postponed: bool = False
     taker_delay_ms: int = 0
+    line: MatchLine | None = None
+    range: ValueRange | None = None
+    notes: list[Note] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,6 +204,8 @@ class Event:
     log_name: str
     text_changes: list[TextChange]
     series: SeriesPeriod | None
+    lines: list[Market] | None = None
+    match_event: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

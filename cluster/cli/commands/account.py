@@ -6,6 +6,7 @@ import click
 from blake3 import blake3
 
 from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.cluster.cli.commands.account_find import find
 from quorumbook.cluster.cli.commands.account_show import COLUMNS, account_fields, account_row, show
 from quorumbook.cluster.cli.commands.account_withdrawals import COMMANDS
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
@@ -61,7 +62,7 @@ def command() -> None:
     """
 
 
-for _one in (show, *COMMANDS):
+for _one in (find, show, *COMMANDS):
     command.add_command(_one)
 
 

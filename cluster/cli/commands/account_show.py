@@ -24,7 +24,8 @@ from quorumbook.config.chain_providers import are_providers
 from quorumbook.node.domain.terms import AccountMode
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.services.web.support import Funds, Transfer
+    from quorumbook.cluster.services.web.support.funds import Funds, Transfer
+    from quorumbook.cluster.services.web.venue.chain import Chain
 
 COLUMNS: Final = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 _Text = list[str | Table]
@@ -43,8 +44,7 @@ def show(account: str, *, rpc: str | None, data: Path) -> Result:
 
     Example: quorumbook account show alice --json
     """
-    if rpc and not are_providers(rpc):
-        raise click.UsageError("--rpc or QUORUMBOOK_RPC must begin with http:// or https://")
+    _check_rpc(rpc)
     address, number = typed_address(account) or b"", 0
     if address and (owned := account_at(data, address)):
         address, account = b"", str(owned.number)
@@ -58,37 +58,38 @@ def show(account: str, *, rpc: str | None, data: Path) -> Result:
     except (ClientError, DeploymentError, ImportError) as error:  # Only the owner's key is here.
         warning = f"the owner's other money is not shown: {error}"
         return Result({**record, "funds": None, "warnings": [warning]}, *text, warning)
-    sums = _sums(funds)
+    sums = funds.sums()
     record["funds"] = {
         **sums,
+        "in_wallet": funds.in_wallet,
         "accounts": [one._asdict() for one in funds.accounts],
         "transfers": [one._asdict() for one in funds.transfers],
     }
     return Result({**record, "warnings": funds.warnings}, *text, *_funds_text(funds, sums))
 
 
-def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> "Funds":
+def _check_rpc(rpc: str | None) -> None:
+    if rpc and not are_providers(rpc):
+        raise click.UsageError("--rpc or QUORUMBOOK_RPC must begin with http:// or https://")
+
+
+def chain_of(data: Path, rpc: str | None) -> "Chain | None":
+    """Return the chain that --rpc names, or that the folder has on record."""
     from quorumbook.cluster.services.web.settings import ChainSettings
-    from quorumbook.cluster.services.web.support import find_funds
     from quorumbook.cluster.services.web.venue.chain import Chain
 
+    _check_rpc(rpc)
     bound = bound_vault(data)
     url = rpc or (bound.url if bound else "")
     # As on a development chain, errors name their cause: the operator reads them.
-    chain = Chain(ChainSettings(url, is_development=True), is_logged=False) if url else None
+    return Chain(ChainSettings(url, is_development=True), is_logged=False) if url else None
+
+
+def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> "Funds":
+    from quorumbook.cluster.services.web.support.funds import find_funds
+
+    chain = chain_of(data, rpc)
     return clients.read(data, lambda client: find_funds(client, chain, account, address))
-
-
-def _sums(funds: "Funds") -> dict[str, int]:
-    moving = [one for one in funds.transfers if one.is_on_its_way]
-    sums = {
-        "free": sum(one.free for one in funds.accounts),
-        "in_orders": sum(one.in_orders for one in funds.accounts),
-        "in_positions": sum(one.in_positions for one in funds.accounts),
-        "on_its_way_in": sum(one.amount for one in moving if one.what != "withdrawal"),
-        "on_its_way_out": sum(one.amount for one in moving if one.what == "withdrawal"),
-    }
-    return {**sums, "total": sum(sums.values())}
 
 
 def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
@@ -97,6 +98,8 @@ def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
     if len(funds.accounts) > 1:
         accounts = [(*one[:2], *map(usdc, one[2:])) for one in funds.accounts]
         text.append(Table(("account", "kind", "free", "in orders", "in positions"), accounts))
+    if funds.in_wallet:
+        text.append(f"{money(funds.in_wallet)} are in the owner's own wallet, and not deposited")
     return [*text, *map(_line, funds.transfers), *(f"warning: {one}" for one in funds.warnings)]
 
 

@@ -67,5 +67,5 @@ def _require_started_by_up(deployment: Deployment) -> None:
     if deployment.members_elsewhere() or any(one and one.is_service for one in nodes):
         raise DeploymentError(
             "autostart is for an exchange that `up` runs on one machine. Here, each program needs "
-            "a unit of its own: see docs/exchange/deployment.md"
+            "a unit of its own: see docs/operate/servers.md"
         )

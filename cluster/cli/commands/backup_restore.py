@@ -48,16 +48,16 @@ _NEVER_IN_BACKUPS: Final = {
 }
 
 
-class _NewCluster(NamedTuple):
+class NewCluster(NamedTuple):
     """The options of a restore to a point."""
 
     log_index: int | None
     time_ns: int | None
     secrets: Path | None
-    base_port: int | None
-    replicas: list[bytes]
-    to_confirmed: bool
-    last_restore: int
+    plan: Plan
+    """For an empty folder."""
+    replicas: Path | None = None
+    to_confirmed: bool = False
 
 
 @click.command("restore", short_help="restore one node, or a new cluster at a point in time")
@@ -132,13 +132,9 @@ def restore(  # noqa: PLR0913 - one argument for each option
     choice = KeyChoice(key, unverified, data, secrets)
     with backup_failures_explained():
         if points:
-            # After --unverified, only keys that were asked for are used.
-            keys = replica_keys(replicas, None if unverified and not confirmed else secrets)
-            if confirmed and not keys:
-                raise click.UsageError("--confirmed needs --replicas, or replicas.txt in --secrets")
-            last = restore_of(replicas, secrets)
-            options = _NewCluster(to_index, to_time, secrets, base_port, keys, confirmed, last)
-            return _restore_cluster(backup, target, options, scratch, choice)
+            plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
+            options = NewCluster(to_index, to_time, secrets, plan, replicas, confirmed)
+            return restore_cluster(backup, target, options, scratch, choice)
         return _restore_node(backup, target, scratch, choice)
 
 
@@ -185,18 +181,19 @@ def backup_result(
     )
 
 
-def _restore_cluster(
-    address: str,
-    target: Path,
-    options: _NewCluster,
-    scratch: Path | None,
-    choice: KeyChoice,
+def restore_cluster(
+    address: str, target: Path, options: NewCluster, scratch: Path | None, choice: KeyChoice
 ) -> Result:
+    """Give the new nodes in `target` the state at a point."""
     from quorumbook.cluster.services.backups import restoring
     from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
 
-    index, time_ns, secrets, base_port, replicas, to_confirmed, last_restore = options
-    plan = Plan(3, DEFAULT_BASE_PORT if base_port is None else base_port, "default")
+    index, time_ns, secrets, plan, file, to_confirmed = options
+    # After --unverified, only keys that were asked for are used.
+    replicas = replica_keys(file, None if choice.unverified and not to_confirmed else secrets)
+    if to_confirmed and not replicas:
+        raise click.UsageError("--confirmed needs --replicas, or replicas.txt in --secrets")
+    last_restore = restore_of(file, secrets)
     store, is_verified = choice.open(address, restores=True)
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
     restoring.require_same_server_key(target, keys)
@@ -245,7 +242,7 @@ def _restore_cluster(
         if is_verified
         else "NOT VERIFIED: whoever could write to the backups may have forged this state.",
         *verdict(reached.state, replicas, confirmed_index),
-        "Next, as docs/on-call/restore.md explains:",
+        "Next, as docs/operate/bare-nodes.md explains:",
         *(f"  {number}. {step}" for number, step in enumerate(steps, 1)),
     )
 
@@ -292,16 +289,29 @@ def restore_database(
 
     Example: quorumbook backup restore-database s3://backups/exchange --data new
     """
+    choice = KeyChoice(key, unverified, data)
+    return restore_tables(store, choice, web_config, scratch, no_history=no_history)
+
+
+def restore_tables(
+    store: str,
+    choice: KeyChoice,
+    web_config: Path | None,
+    scratch: Path | None,
+    *,
+    no_history: bool,
+) -> Result:
+    """Add what the database of the cluster in `choice.data` lacks."""
     from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
     from quorumbook.cluster.operations.restored_history import align_history
     from quorumbook.cluster.services.backups import database_restore
     from quorumbook.cluster.services.backups.restore_point import FILE, read_point
 
     with backup_failures_explained(), scratch_folder(scratch) as folder, Progress() as progress:
-        point = read_point(data)
+        point = read_point(data := choice.data)
         if point is None and not any(data.glob("node-[1-9]*")):
             raise DeploymentError(f"{data} has no {FILE} and no cluster: name one with --data")
-        choice = KeyChoice(key, unverified, data, public=point.backup_key if point else "")
+        choice = choice._replace(public=point.backup_key if point else "")
         opened, is_verified = choice.open(store, restores=True)
         address = database_address(data, web_config)
         cluster_id = database_restore.cluster_of(opened, point)

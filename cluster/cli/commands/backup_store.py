@@ -26,6 +26,7 @@ from quorumbook.cluster.cli.commands.options.backup_options import (
     warn,
 )
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.joined_server import is_joined_server
 from quorumbook.cluster.cli.commands.options.replica_options import replica_keys, restore_of
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
@@ -100,8 +101,9 @@ def run(  # noqa: PLR0913 - one argument for each option
         with work_folder(node / backup_progress.FOLDER) as work:
             check = partial(require_current, deployment, number)
             schedule = Schedule(node, work, opened, database, periods, check)
-            # Among several machines, a node's role may not read the history.
-            if database and "://" in database and opened.key and not deployment.is_spread:
+            # On servers, a node's role may not read the history.
+            is_on_server = deployment.is_spread or is_joined_server(data)
+            if database and "://" in database and opened.key and not is_on_server:
                 schedule.add_dumps(partial(dump_if_due, store, opened.key, database))
             if once:
                 await_commit_record(deployment, number)

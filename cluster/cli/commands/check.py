@@ -1,12 +1,12 @@
 """`quorumbook check`: finds the mistakes in a public file, and changes nothing."""
 
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import click
 
 from quorumbook.cluster.cli.commands.options.launch_options import mistakes_listed
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
-from quorumbook.config.text_files import read_text
 
 
 @click.command("check", short_help="find the mistakes in an exchange's public file")
@@ -21,12 +21,14 @@ def command(file: Path) -> Result:
     Example: quorumbook check exchange.toml
     """
     from quorumbook.cluster.operations.launch.checking import check_new_file
-    from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+    from quorumbook.cluster.operations.launch.operator_folder import completed_text
+    from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
     from quorumbook.cluster.operations.public_file.file_checks import permanent_terms
 
-    with mistakes_listed():
-        warnings = check_new_file(file, read_text(file))
-        terms = permanent_terms(read_exchange(file))
+    with mistakes_listed(), TemporaryDirectory() as scratch:
+        text = completed_text(file, Path(scratch))  # With a key that is thrown away.
+        warnings = check_new_file(file, text)
+        terms = permanent_terms(parse_exchange(text, str(file)))
     return Result(
         {"warnings": warnings, "permanent": terms},
         *(f"warning: {one}" for one in warnings),

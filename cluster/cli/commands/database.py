@@ -34,7 +34,7 @@ _ROLES: Final = {
 def command() -> None:
     """Look after the database of a launched exchange, as root on one of its servers.
 
-    docs/on-call/database.md has the steps.
+    docs/on-call/servers.md has the steps.
 
     Example: quorumbook database status
     """

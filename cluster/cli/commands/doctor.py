@@ -126,7 +126,7 @@ def _unfinished_change(root: Path) -> Iterator[Finding]:
         from quorumbook.cluster.operations.launch.changes.unfinished import read_unfinished
 
         found = f"is unfinished: {', '.join(read_unfinished(root).names)}"
-        yield Finding("change", "error", found, "repeat `quorumbook launch FILE --change`")
+        yield Finding("change", "error", found, "repeat `quorumbook apply FILE`")
 
 
 def _firewall(root: Path) -> Iterator[Finding]:

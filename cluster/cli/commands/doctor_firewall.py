@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Final
 
-from quorumbook.cluster.operations.machines.placement import PROMETHEUS_PORT
+from quorumbook.cluster.operations.public_file.placement import PROMETHEUS_PORT
 from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.config import Endpoint
 
@@ -16,7 +16,7 @@ _CHECK: Final = "firewall"
 _ANSWER_SECONDS: Final = 2.0
 _ADVICE: Final = (
     "unless you have opened that port for this machine, give every server the rules of "
-    "docs/exchange/real-money-launch.md#the-network"
+    "docs/start/real-money-launch.md#the-network"
 )
 
 

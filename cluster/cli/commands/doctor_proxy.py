@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.cluster.operations.deploy.programs import WEB
-from quorumbook.cluster.operations.machines.server_settings import logs_credentials
+from quorumbook.cluster.operations.machines.server_settings import WEB_PROCESSES, logs_credentials
 from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     holds_cluster,
@@ -16,7 +16,7 @@ from quorumbook.cluster.runtime.service.finding import Finding
 
 CADDYFILE: Final = Path("/etc/caddy/Caddyfile")
 _ADVICE: Final = (
-    "add the option `log` of docs/exchange/web-process.md#deployment, run `systemctl reload "
+    "add the option `log` of docs/operate/site.md#your-own-proxy, run `systemctl reload "
     "caddy`, and delete Caddy's old log"
 )
 
@@ -27,7 +27,8 @@ def check_proxy(root: Path, caddyfile: Path = CADDYFILE) -> Iterator[Finding]:
         return
     text = caddyfile.read_text(errors="replace")
     base_port = open_deployment(root).base_port if holds_cluster(root) else DEFAULT_BASE_PORT
-    if f":{WEB.port_of(base_port)}" not in text and "`quorumbook create`" not in text:
+    signs = (f":{WEB.port_of(base_port)}", WEB_PROCESSES, "`quorumbook create`")
+    if not any(sign in text for sign in signs):
         return
     if logs_credentials(text):
         found = f"with {caddyfile}, Caddy logs the API keys of requests that fail"

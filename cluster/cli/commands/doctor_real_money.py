@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.venue import clients
 from quorumbook.node.domain.limits import Limit
 
 _CHECK: Final = "real money"
-_STEPS: Final = "see docs/exchange/protection.md#what-real-money-needs"
+_STEPS: Final = "see docs/operate/upgrade.md#what-real-money-needs"
 
 
 def check_real_money(deployment: Deployment) -> Iterator[Finding]:
@@ -26,7 +26,7 @@ def check_real_money(deployment: Deployment) -> Iterator[Finding]:
     root = deployment.root
     if not deployment.is_spread:
         found = "one machine has all nodes and all signers' keys"
-        advice = "launch a new exchange, and move the vault: see docs/exchange/vault-deployment.md"
+        advice = "launch a new exchange, and move the vault: see docs/operate/vault.md"
         yield Finding(_CHECK, "error", found, advice)
     elif (root / "operator.key").exists():
         yield from _of_public_file(deployment)
@@ -36,7 +36,7 @@ def _of_public_file(deployment: Deployment) -> Iterator[Finding]:
     path = deployment.root / FILE
     if not path.exists():
         found = "without a public file, its machines and backups cannot be checked"
-        yield Finding(_CHECK, "error", found, f"`quorumbook describe {path}`")
+        yield Finding(_CHECK, "error", found, "write it with `describe` of 0.8.0")
         return
     try:
         mistakes = list(errors_of(_with_limits_in_force(read_exchange(path), deployment)))

@@ -6,7 +6,7 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.cli.commands.event_results import COMMANDS
+from quorumbook.cluster.cli.commands import event_changes, event_results
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.final_steps import (
     confirm_market,
@@ -28,16 +28,18 @@ from quorumbook.node.domain.terms import EventKind
 from quorumbook.node.domain.units import PRICE_SCALE
 
 
-@click.group("event", short_help="create, close, resolve and show events (groups of markets)")
+@click.group("event", short_help="create, halt, clarify, postpone, close and show events")
 def command() -> None:
-    """Create, resolve and show events. An event is a group of markets.
+    """Create, change and show events. An event is a group of markets.
+
+    `quorumbook result` gives an event its result.
 
     Example: quorumbook event create "Who wins the race?" --exclusive
     """
 
 
-for _one in COMMANDS:
-    command.add_command(_one)
+for _command in (*event_changes.COMMANDS, *event_results.COMMANDS):
+    command.add_command(_command)
 
 
 @command.command("create", short_help="create an event")

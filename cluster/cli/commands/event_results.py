@@ -5,29 +5,29 @@ each market, of which a joined vote would execute only the first.
 """
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Final, NamedTuple
 
 import click
 
-from quorumbook.client import Client, ClientError, RejectedError
+from quorumbook.client import Client
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.final_steps import (
     Stake,
     confirm,
-    outcome_text,
     read_stake,
     yes_option,
 )
-from quorumbook.cluster.cli.commands.options.market_names import EVENT, is_called
-from quorumbook.cluster.cli.commands.options.titles import catalogue_of
+from quorumbook.cluster.cli.commands.options.market_names import EVENT
+from quorumbook.cluster.cli.commands.options.office_work import act, at_office, office_of
 from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.market_table import outcome_text
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.joiners import without_joiners
 from quorumbook.cluster.runtime.venue.results import (
@@ -39,9 +39,13 @@ from quorumbook.cluster.runtime.venue.results import (
 )
 from quorumbook.cluster.runtime.venue.roles import protection_of
 from quorumbook.cluster.runtime.venue.votes import with_texts
+from quorumbook.cluster.services.markets.life.changes import plan_close
+from quorumbook.cluster.services.markets.life.office import Office
+from quorumbook.cluster.services.markets.life.questions import Question, find_lines, read_question
+from quorumbook.cluster.services.markets.life.results import dispute_of, winners_in
+from quorumbook.cluster.services.markets.life.signing import keep_evidence, take_precautions
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import since
-from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -57,6 +61,7 @@ class Decision(NamedTuple):
     """The results that an event's unsettled markets are to get."""
 
     stake: Stake
+    question: Question
     prices: dict[int, int]
     before: dict[int, int]
     """What is proposed or disputed now."""
@@ -80,12 +85,15 @@ class Decision(NamedTuple):
 @data_option
 @prints_result
 def close(event: int, *, yes: bool, data: Path) -> Result:
-    """Close all markets of EVENT permanently. Their orders are cancelled.
+    """Close all markets of EVENT permanently, and the lines of a match. Orders are cancelled.
 
     Example: quorumbook event close 1
     """
     del yes
     stake = read(data, lambda client: read_stake(data, client, event))
+    lines_of_match = partial(find_lines, event=stake.event)
+    if read(data, _has_whole_events) and at_office(data, lines_of_match, sends=False):
+        return act(data, lambda office: plan_close(office, event), "Close it permanently?")
     trading = _trading(stake)
     lines = [stake.heading, *map(stake.line, trading)]
     if trading:
@@ -131,7 +139,8 @@ def propose(
     """Propose that the market WINNER of the closed EVENT resolves to YES, and the others to NO.
 
     Nothing is paid until the challenge window has passed. An event that is not exclusive may have
-    several winners, or `none`. With only one market, write `yes` or `no`.
+    several winners, or `none`. With only one market, write `yes` or `no`, or the winning team.
+    `quorumbook result` does the same, and also closes the event.
 
     Example: quorumbook event propose 1 "Red Rum"
     """
@@ -201,11 +210,9 @@ def _resolve(
     async def work(client: Client) -> tuple[int, bool]:
         digest = evidence_hash(evidence) if evidence else bytes(EVIDENCE_SIZE)
 
-        async def keep_evidence() -> None:
-            if evidence:
-                _keep_evidence(data, client.cluster_id, decision, evidence)
-
-        await with_texts(_send(client, decision, digest), keep_evidence)
+        with office_of(data, client) as office:
+            keep = partial(keep_evidence, office, decision.question, decision.prices, evidence)
+            await with_texts(_send(office, decision, digest), keep)
         pending = [await client.queries.resolution(one) for one in decision.prices]
         return max((one.final_at_ns for one in pending if one), default=0), not any(pending)
 
@@ -233,7 +240,8 @@ async def _require_one_vote(client: Client, commands: int, by_market: str) -> No
         )
 
 
-async def _send(client: Client, decision: Decision, evidence: bytes) -> None:
+async def _send(office: Office, decision: Decision, evidence: bytes) -> None:
+    client = office.client
     if not decision.steps:
         return
     if not await _has_whole_events(client):
@@ -242,26 +250,15 @@ async def _send(client: Client, decision: Decision, evidence: bytes) -> None:
         return
     prices = decision.prices
     winners = None if decision.voids else [market for market in prices if prices[market]]
-    if (await protection_of(client)).operators:
-        await _dispute_replaced(client, decision, evidence)
+    if await office.needs_second_person():
+        await _dispute_replaced(office, decision, evidence)
     await client.admin.propose_event(decision.stake.event.number, list(prices), winners, evidence)
 
 
-async def _dispute_replaced(client: Client, decision: Decision, evidence: bytes) -> None:
+async def _dispute_replaced(office: Office, decision: Decision, evidence: bytes) -> None:
     """Keep wrong results from being paid while their correction waits. One key may do that."""
     wrong = [market for market, old in decision.before.items() if old != decision.prices[market]]
-    failures = []
-    for market in wrong:
-        try:
-            await client.resolving.dispute(market, evidence)
-        except RejectedError as error:  # The other markets must be stopped all the same.
-            if error.code is not Code.RESOLUTION_DISPUTED:
-                failures.append(f"market {market} ({error.explanation})")
-    if failures:
-        raise DeploymentError(
-            f"no vote was cast, because the dispute of {', '.join(failures)} has failed. All other "
-            "replaced results are disputed: repeat the command with the results that are final"
-        )
+    await take_precautions(office, [dispute_of(market, evidence) for market in wrong])
     if wrong:
         print_lines("the replaced result is disputed, and waits for this correction", err=True)
 
@@ -277,18 +274,20 @@ async def _decision(
         raise WrongInputError(
             f"market {trading[0].number} is not closed; `quorumbook event close {event}` closes all"
         )
+    with office_of(data, client, writes=False, warns=False) as office:  # `read_stake` has warned.
+        question = await read_question(office, event)
     numbers = [market.number for market in stake.unsettled]
     if winners is None:
         prices = void_prices_of(stake.event, stake.unsettled)
     else:
-        chosen = _winners(stake, winners)
+        chosen = winners_in(question, winners)
         prices = {market: PRICE_SCALE if market in chosen else 0 for market in numbers}
     proposed = {one: proposed_price(await client.queries.resolution(one)) for one in prices}
     before = {number: price for number, price in proposed.items() if price is not None}
     has_one_winner = bool(stake.event.exclusive) and winners is not None
     is_protected = bool((await protection_of(client)).operators)
     steps = await steps_for(client, prices, exclusive=has_one_winner, waits_for_votes=is_protected)
-    return Decision(stake, prices, before, steps, voids=winners is None)
+    return Decision(stake, question, prices, before, steps, voids=winners is None)
 
 
 def _require_fitting(decision: Decision, *, is_correction: bool) -> None:
@@ -307,59 +306,8 @@ def _require_fitting(decision: Decision, *, is_correction: bool) -> None:
         )
 
 
-def _winners(stake: Stake, words: Sequence[str]) -> set[int]:
-    """Return the markets that words name. A title counts before `yes`, `no` and `none`."""
-    word, event = " ".join(words).casefold(), stake.event
-    if not event.exclusive and not _named(stake, words[0]):
-        if word == "none" or (word == "no" and len(stake.markets) == 1):
-            return set()
-        if word == "yes" and len(stake.markets) == 1:
-            return {stake.markets[0].number}
-    chosen = set()
-    for text in words:
-        found = _named(stake, text)
-        if len(found) != 1:
-            known = ", ".join(
-                f"{one.number} ({stake.titles.of(one)})" for one in found or stake.markets
-            )
-            count = "several markets" if found else "no market"
-            raise WrongInputError(
-                f"{text!r} names {count} of event {event.number}: there are {known}"
-            )
-        if found[0].state in RESOLVED and found[0].price != PRICE_SCALE:
-            raise WrongInputError(f"market {found[0].number} has not won, and that is final")
-        chosen.add(found[0].number)
-    if event.exclusive and len(chosen) > 1:
-        raise WrongInputError(f"event {event.number} is exclusive, so it has one winner")
-    return chosen
-
-
-def _named(stake: Stake, text: str) -> list[MarketRecord]:
-    """Return the markets with a number or a title. `#3` is always a number."""
-    return [
-        one
-        for one in stake.markets
-        if text.removeprefix("#") == str(one.number)
-        or is_called(text, one.name, stake.titles.of(one))
-    ]
-
-
 def _trading(stake: Stake) -> list[MarketRecord]:
     return [one for one in stake.unsettled if one.state != MarketState.CLOSED]
-
-
-def _keep_evidence(data: Path, cluster_id: bytes, decision: Decision, text: str) -> None:
-    """Keep the text for traders. This comes last: a correction must not wait for a database."""
-    from quorumbook.cluster.runtime.catalogue.tables import Subjects, write_evidence
-
-    event, markets, _ = decision.stake
-    subjects = Subjects(cluster_id, {event.number: event}, {one.number: one for one in markets})
-    try:
-        with catalogue_of(data) as catalogue, catalogue.writing() as transaction:
-            for market, price in decision.prices.items():
-                write_evidence(transaction, market, subjects, evidence_hash(text), text, price)
-    except (ClientError, DeploymentError) as error:
-        print_lines(f"warning: traders cannot see the evidence: {error}", err=True)
 
 
 def _as_dict(stake: Stake) -> dict[str, object]:

@@ -12,6 +12,7 @@ from quorumbook.cluster.cli.commands.options.launch_options import (
     person_here,
     safe_option,
 )
+from quorumbook.cluster.cli.commands.options.leading import certificate_option, read_certificate
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 
@@ -20,11 +21,7 @@ from quorumbook.cluster.cli.commands.reporting.result import Result, prints_resu
 @click.argument("invitation", required=False)
 @safe_option
 @click.option("--new-keys", is_flag=True, help="After a loss: make the keys that no safe has.")
-@click.option(
-    "--certificate",
-    type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help="PEM file with the proxy's key and certificates. Default: the proxy obtains its own.",
-)
+@certificate_option
 @click.option("--no-history", is_flag=True, help="Restore only the web tables of the database.")
 @click.option(
     "--new-database",
@@ -59,7 +56,6 @@ def command(
 
     Example: quorumbook join
     """
-    from quorumbook.cluster.cli.commands.options.placement_options import read_certificate
     from quorumbook.cluster.operations.launch.invitations import parse_invitation
     from quorumbook.cluster.operations.launch.joining import Options, join
     from quorumbook.cluster.operations.launch.machine import Machine

@@ -8,12 +8,10 @@ from pathlib import Path
 import click
 from nacl.signing import SigningKey
 
-from quorumbook.cluster.cli.commands.grant_all import grant_all
 from quorumbook.cluster.cli.commands.node_keys import export, install, make, rotate
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.subjects import public_key
 from quorumbook.cluster.cli.commands.options.values import NUMBER, is_key_name
-from quorumbook.cluster.cli.commands.own_keys import grant_database, init_all
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.settlement.approve import approve
@@ -33,8 +31,8 @@ from quorumbook.config.locked_files import lock_key
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.terms import Role
 
-_ROLES = {role.name.lower(): role for role in Role if role is not Role.TRADER}
-"""The roles of keys that belong to no account. A trader's key gets its role with the account."""
+_ROLES = {role.name.lower(): role for role in Role if role not in {Role.TRADER, Role.STAFF}}
+"""A trader's key gets its role with the account, and that of staff with the person's name."""
 
 
 @click.group(
@@ -228,7 +226,7 @@ def register(
     )
 
 
-for _other in (approve, make, rotate, export, install, init_all, grant_all, grant_database):
+for _other in (approve, make, rotate, export, install):
     command.add_command(_other)
 
 

@@ -26,39 +26,14 @@ def command() -> None:
     """
 
 
-def this_machine(*, is_set_up: bool = True) -> "Machine":
+def this_machine() -> "Machine":
     """Return this server. Raises ClickException unless it has joined, and the caller is root."""
     from quorumbook.cluster.operations.launch.machine import HOST, Machine
 
     machine = Machine()
     if os.geteuid() != 0 or not (machine.settings / HOST).exists():
         raise click.ClickException("run it as root, on a server that has run `quorumbook join`")
-    if is_set_up and not machine.reported.exists():
-        raise click.ClickException("run `quorumbook machine setup` first")
     return machine
-
-
-@command.command("setup", short_help="start these units on a server that 0.5.0 has set up")
-@prints_result
-def setup() -> Result:
-    """Start the reporter and the timers, after an upgrade from 0.5.0. `join` does this itself.
-
-    A program that faces the internet beside a node is restarted with the node's keys hidden.
-
-    Example: quorumbook machine setup
-    """
-    from quorumbook.cluster.operations.launch.upkeep.configuring import set_up, upkeep_units
-    from quorumbook.cluster.operations.launch.upkeep.isolation import exposed_units
-    from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
-
-    machine = this_machine(is_set_up=False)
-    with failures_explained():
-        file = read_exchange(machine.settings / FILE)
-        set_up(machine, file)
-        machine.start(units := upkeep_units(machine, file))
-        if exposed := exposed_units(machine):
-            machine.restart(exposed, if_running=True)
-    return Result({"units": units}, f"started {', '.join(units)}; now run `quorumbook safe write`")
 
 
 @command.command("sync", short_help="fetch the settings that operators have applied")

@@ -159,23 +159,32 @@ def odds(file: Path) -> Result:
             assert one.odds is not None
             notes = AnswerNotes()
             found += [(one.name, each) for each in asyncio.run(current_pairings(one, notes))]
+            # The scheduler asks for lines once an hour, and for each new match.
+            of_lines = 24 + one.most if one.lines.from_odds else 0
+            a_month = notes.credits * 30 * (DAY_NS // one.odds.poll_ns + of_lines)
             costs.append(
                 f"{one.name}: {one.odds.provider.name} is asked only while a match is listed. That "
-                f"takes up to {notes.credits * 30 * DAY_NS // one.odds.poll_ns:,} credits or "
+                f"takes up to {a_month:,} credits or "
                 "requests a month"
             )
     records, lines = [], []
-    for table, (fixture, line, doubt) in found:
+    for table, (fixture, odds, doubt) in found:
         record = {"table": table, "match": fixture.id, "starts": at_text(fixture.starts_ns)}
         lines.append(f"{table} #{fixture.id}: {fixture.title} at {record['starts']}")
-        sides = []
-        if line is None or doubt:
+        sides, sides_of_lines = [], []
+        if odds is None or doubt:
             lines.append(f"  NO QUOTES: {doubt}")
         else:
-            for team, name, chance in zip(fixture.teams, line.names, line.chances, strict=True):
+            for team, name, chance in zip(fixture.teams, odds.names, odds.chances, strict=True):
                 sides.append({"team": team.name, "name_in_odds": name, "chance": round(chance, 4)})
                 lines.append(f"  {team.name}: {chance:.1%}, from the odds for {name}")
-        records.append({**record, "title": fixture.title, "sides": sides, "doubt": doubt or None})
+            for offered in odds.lines:
+                yes = offered.line.sides(*(team.name for team in fixture.teams))[0]
+                sides_of_lines.append({"yes": yes, "chance": round(offered.chances[0], 4)})
+                lines.append(f"  {yes}: {offered.chances[0]:.1%}")
+        about_lines = {"lines": sides_of_lines} if sides_of_lines else {}
+        about = {"title": fixture.title, "sides": sides, "doubt": doubt or None, **about_lines}
+        records.append({**record, **about})
     return Result(records, *(lines or ["no match is coming or running"]), *costs)
 
 

@@ -25,7 +25,7 @@ from quorumbook.cluster.runtime.local.signals import end_on_sigterm
 from quorumbook.cluster.runtime.output.console import print_json, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
-from quorumbook.cluster.services.web.node_addresses import write_node_addresses
+from quorumbook.cluster.services.web.settings_file import write_node_addresses
 from quorumbook.config import Endpoint
 from quorumbook.node.membership.requests import Change
 
@@ -320,7 +320,7 @@ def _finished(changes: MemberChanges, awaited: int, node: int = 0) -> Result:
 def _steps_for_new(data: Path, report: Report, number: int) -> list[str]:
     host, file = report.records[number].host, f"node-{number}.json"
     return [
-        f"Prepare {host} as docs/exchange/members.md says. Then start node {number} there:",
+        f"Prepare {host} as docs/operate/bare-nodes.md says. Then start node {number} there:",
         f"  here:  (umask 077; quorumbook members export {number} --data {data} > {file})",
         f"  there: quorumbook members install --data /var/lib/quorumbook < {file}",
         f"  there: systemctl enable --now quorumbook-node@{number}",

@@ -43,7 +43,7 @@ def command(number: int, index: int | None, digest: str | None, *, data: Path) -
     Without INDEX and DIGEST it only shows what the node waits for, with the fills of late entries
     and who gains by them. Run it on the node's machine.
     Accept only what an outage explains, and what the other nodes have too: a thief on the leader
-    causes the same wait. See docs/exchange/signed-commands.md.
+    causes the same wait. See docs/operate/keys.md.
 
     Example: quorumbook node accept 2
     """

@@ -10,7 +10,6 @@ from quorumbook.client import Client
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.operations.machines.roles import wants_signed_commands
 from quorumbook.cluster.runtime.output.failure import VotesMissingError
 from quorumbook.cluster.runtime.venue.clients import trade
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
@@ -38,7 +37,7 @@ _AGAIN: Final = (
 @click.option(
     "--signed-commands",
     is_flag=True,
-    help="Also require signed commands permanently. `create --signed-commands` implies it.",
+    help="Also require signed commands permanently.",
 )
 @data_option
 @prints_result
@@ -50,7 +49,7 @@ def command(operators: int, *, signed_commands: bool, data: Path) -> Result:
     stop things. Everything else that touches money needs votes: see `quorumbook votes`.
 
     Without --signed-commands, a thief on any node's machine can still take everything. With it,
-    older programs can only read: see docs/exchange/signed-commands.md first. A stolen broker's key
+    older programs can only read: see docs/operate/upgrade.md first. A stolen broker's key
     always takes the budgets that owners have approved.
 
     It needs a vault with two settlers or more. Check first that `quorumbook keys roles` lists only
@@ -62,31 +61,32 @@ def command(operators: int, *, signed_commands: bool, data: Path) -> Result:
 
     async def work(client: Client) -> int:
         await require_rules(client, "protection")
-        if is_signed:  # Before the first step that cannot be undone.
+        if signed_commands:  # Before the first step that cannot be undone.
             await require_signing_rules(client)
         current = (await client.queries.protection()).operators
         # Whoever only adds the switch must not vote for a smaller quorum.
-        keeps = is_signed and current and source is ParameterSource.DEFAULT
+        keeps = signed_commands and current and source is ParameterSource.DEFAULT
         if not keeps and current != operators:
             await client.admin.protect(operators)
         await await_complete(client)
-        if is_signed:
+        if signed_commands:
             await require_signatures(client)
         await save_replica_keys(client, data)
         return current if keeps else operators
 
     with failures_explained():
-        is_signed = signed_commands or wants_signed_commands(data)
         try:
             quorum = trade(data, work)
         except VotesMissingError as error:
-            raise VotesMissingError(f"{_AGAIN}. {error}" if is_signed else str(error)) from error
+            raise VotesMissingError(
+                f"{_AGAIN}. {error}" if signed_commands else str(error)
+            ) from error
     return Result(
         {
             "protected": True,
             "operators": quorum,
-            **({"signed_commands": True} if is_signed else {}),
+            **({"signed_commands": True} if signed_commands else {}),
         },
         f"the exchange is protected; {quorum} operators must agree on what touches money",
-        *[f"every command must be signed. Copy {data} into the safe now"] * is_signed,
+        *[f"every command must be signed. Copy {data} into the safe now"] * signed_commands,
     )

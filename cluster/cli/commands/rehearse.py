@@ -45,7 +45,7 @@ def command(file: Path, *, folder: Path, by_hand: bool, keep: bool) -> Result:
     if by_hand and not own_release():
         raise click.ClickException(
             "--by-hand needs an installed release, as `launch` does: see "
-            "docs/exchange/real-money-launch.md"
+            "docs/start/real-money-launch.md"
         )
     end_on_sigterm()
     with (

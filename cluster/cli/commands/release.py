@@ -45,7 +45,9 @@ def sign(file: Path, *, source: Path, data: Path) -> Result:
     with failures_explained(InstallError):
         deployment = open_deployment(data)
         if not (data / FILE).exists():
-            raise DeploymentError(f"there is no {data / FILE}; `quorumbook describe` writes it")
+            raise DeploymentError(
+                f"there is no {data / FILE}: name an operator's folder with --data"
+            )
         exchange, archive = read_exchange(data / FILE), pack(source)
         key, now = deployment.operator_key(), time.time_ns()
         release = sign_release(file, archive, exchange, deployment.cluster_id, key, now)
@@ -57,7 +59,7 @@ def sign(file: Path, *, source: Path, data: Path) -> Result:
         {"release": release.statement.release, "commit": commit, "signers": signers},
         f"{file} has commit {commit} for {exchange.url}, signed by {' and '.join(signers)}",
         "send it to another operator, who runs the same command"
-        if len(signers) < quorum.size
+        if len(signers) < quorum.needed(exchange)
         else f"within {VALID_DAYS} days, run on each machine: quorumbook upgrade {file.name}",
     )
 

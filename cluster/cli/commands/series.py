@@ -14,6 +14,7 @@ from quorumbook.cluster.cli.commands.history.recorder import node_options
 from quorumbook.cluster.cli.commands.options.addresses import metrics_option
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.key_options import role_key_option
+from quorumbook.cluster.cli.commands.options.office_work import warn
 from quorumbook.cluster.cli.commands.options.titles import catalogue_of
 from quorumbook.cluster.cli.commands.reporting.currency import currency
 from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError, failures_explained
@@ -21,11 +22,13 @@ from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.own_key import own_key_file
+from quorumbook.cluster.runtime.local.staff_folder import read_access
 from quorumbook.cluster.runtime.output.console import price, print_lines, usdc
 from quorumbook.cluster.runtime.output.error_hints import advised
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.clients import find_access
 
 if TYPE_CHECKING:
     from quorumbook.cluster.services.markets.importing import Import
@@ -53,6 +56,9 @@ def _connector(
     from quorumbook.cluster.runtime.service.source import find_source
     from quorumbook.cluster.services.markets.programs import CREATOR
 
+    if not nodes and read_access(data):
+        nodes_of_staff, own, trusted = find_access(data, sends=True)
+        return lambda: Client(nodes_of_staff, own, tls=trusted, two_nodes=True)
     if nodes and not data.is_dir() and history_address(data).startswith(str(data)):
         raise DeploymentError(
             "titles and rules belong in the database of the web processes: name it in "
@@ -83,30 +89,28 @@ def import_markets(
 
     FILE is CSV or TOML. The columns `event` and `market` are enough; others are exclusive, opens,
     closes, starts, timezone, category, description, rules, source, picture, tick, fees, challenge,
-    quorum, price and liquidity. If a row is bad, nothing is created. After an interruption, run it
-    again.
+    quorum, price, liquidity and spare. The exchange's market maker then quotes each row with
+    liquidity. If a row is bad, nothing is created. After an interruption, run it again.
 
     Example: quorumbook market import markets.csv --dry-run
     """
     from quorumbook.cluster.operations.deploy.maker import maker_cash
     from quorumbook.cluster.services.markets.file import read_markets_file
-    from quorumbook.cluster.services.markets.importing import plan_import, run_import
-    from quorumbook.cluster.services.markets.maker.funding import cash_needed, shortage
+    from quorumbook.cluster.services.markets.life.listings import preview_listing, publish_listing
+    from quorumbook.cluster.services.markets.life.office import Office
+    from quorumbook.cluster.services.markets.maker.funding import cash_needed
 
     async def work(client: Client) -> Result:
         with catalogue_of(data) as catalogue, Progress() as progress:
             try:
                 await client.open()
-                planned = await plan_import(client, content, catalogue)
-                new = [(one.plan, market) for one in planned.listings for market in one.missing]
-                planned.notes += shortage(content, new, cash, currency())
-                if content.templates:
-                    what = "series" if content.series else "matches"
-                    planned.notes.append(f"`quorumbook series run` creates the markets of {what}")
+                office = Office(client, catalogue, client.cluster_id, warn)
+                planned = await preview_listing(office, content, cash=cash, currency=currency())
+                new = planned.new
                 _print_notes(planned.notes)  # Before anything is created.
                 summary = planned.summary("would be created" if dry_run else "created", currency())
                 if not dry_run:
-                    await run_import(client, planned, catalogue, progress)
+                    await publish_listing(office, planned, progress)
             except RejectedError as error:
                 raise DeploymentError(f"{advised(error)}. Import again to continue") from error
             finally:
@@ -137,7 +141,7 @@ def _imported(
             **_as_dict(one.plan, market),
         }
         for one in planned.listings
-        for market in one.plan.markets
+        for market in one.plan.with_spares
     ]
     record = {"dry_run": dry_run, "new": len(new), "markets": markets, "notes": planned.notes}
     table = [Table(_COLUMNS, [_row(*one) for one in new])] if new else []
@@ -169,7 +173,7 @@ def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
     return (
         market.place.line,
         event.title,
-        market.title,
+        market.title or "(spare place)",
         at_text(market.closes_ns) if market.closes_ns else "-",
         "yes" if event.exclusive else "no",
         at_text(market.opens_ns) if market.opens_ns > time.time_ns() else "now",
@@ -253,6 +257,16 @@ def show(file: Path) -> Result:
         content = read_markets_file(file)
         matches, notes = asyncio.run(preview(content.matches))
     _print_notes([*content.notes, *notes])
+    _print_notes(
+        f"the prices of {series.name} are an example: each period gets its own when it opens"
+        for series in content.series
+        if series.ladder
+    )
+    _print_notes(
+        f"the lines of {table.name} are not shown here: each match gets them after its listing"
+        for table in content.matches
+        if table.lines.kinds
+    )
     if content.events:
         _print_notes(["rows are not shown here; `quorumbook market import --dry-run` shows them"])
     found = [

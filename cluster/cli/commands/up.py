@@ -1,6 +1,7 @@
 """`quorumbook up`: creates a cluster if there is none, starts its nodes and watches them."""
 
 import time
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -10,24 +11,30 @@ from click.core import ParameterSource
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.deposits_option import deposits_option
 from quorumbook.cluster.cli.commands.options.durations import Seconds
+from quorumbook.cluster.cli.commands.options.joined_server import refuse_joined_server
 from quorumbook.cluster.cli.commands.options.kind_option import kind_option
+from quorumbook.cluster.cli.commands.options.launch_options import mistakes_listed
 from quorumbook.cluster.cli.commands.options.play_options import play_option, url_option
-from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.reporting.result import Result
 from quorumbook.cluster.operations.deploy.autostart import pause_autostart, resume_autostart
-from quorumbook.cluster.operations.deploy.description import ContradictionError, Description
+from quorumbook.cluster.operations.deploy.description import (
+    ContradictionError,
+    Description,
+    plan_in,
+)
 from quorumbook.cluster.operations.deploy.history import history_process
 from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.deploy.programs import (
     MARKETS_FOLDERS,
 )
+from quorumbook.cluster.operations.deploy.saved_file import read_saved
 from quorumbook.cluster.operations.deploy.settlement import (
     NONE,
     SettlementOptions,
 )
 from quorumbook.cluster.operations.deploy.starting import Started, start_exchange
-from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
 from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -54,6 +61,9 @@ _OLDEST_NEW_RULES = 8
 
 
 @click.command("up", short_help="start a cluster on this machine")
+@click.argument(
+    "file", required=False, type=click.Path(exists=True, dir_okay=False, path_type=Path)
+)
 @kind_option(*Kind)
 @click.option(
     "--nodes",
@@ -125,7 +135,7 @@ _OLDEST_NEW_RULES = 8
     "--web-processes",
     type=click.IntRange(1, 8),
     help="Run this many web processes, at consecutive ports. With two behind a proxy, an upgrade "
-    "does not pause the web API. Implies --web. The cluster keeps this for later starts.",
+    "does not pause the web API. Implies --web.",
 )
 @play_option
 @url_option
@@ -146,39 +156,29 @@ _OLDEST_NEW_RULES = 8
 @click.option(
     "--markets",
     type=click.Path(dir_okay=False, path_type=Path),
-    help="Import this CSV or TOML file, and run its scheduler, resolvers and market maker. The "
-    "cluster keeps the file for later starts.",
+    help="Import this CSV or TOML file, and run its scheduler, resolvers and market maker.",
 )
 @click.option(
     "--claimer",
     is_flag=True,
-    help="Also claim payable withdrawals for their owners. Needs a vault. The cluster keeps this "
-    "for later starts.",
+    help="Also claim payable withdrawals for their owners. Needs a vault.",
 )
 @click.option(
     "--payer",
     is_flag=True,
     help="Also calculate and pay what `quorumbook rewards` turns on, with --history. Needs a vault "
-    "or play money. The cluster keeps this for later starts.",
+    "or play money.",
 )
 @click.option(
     "--backups",
     default="",
     metavar="STORE",
-    help="Also keep backups in this folder or at s3://BUCKET/PREFIX, with --history. The cluster "
-    "keeps this for later starts, but not the AWS_ variables. --url needs it; `none` goes without.",
+    help="Also keep backups in this folder or at s3://BUCKET/PREFIX, with --history. The AWS_ "
+    "variables are not saved. --url needs it; `none` goes without.",
 )
-@click.option(
-    "--protect",
-    is_flag=True,
-    help="Protect the exchange permanently, with two of three operators whose keys are all in this "
-    "folder. Implies --chain dev.",
-)
-@click.option(
-    "--signed-commands",
-    is_flag=True,
-    help="Also require signed commands and confirmed batches permanently. Implies --protect.",
-)
+# Tests use it for the exchanges of 0.8.0 that have protection, but no signed commands.
+@click.option("--protect", is_flag=True, hidden=True)
+@click.option("--signed-commands", is_flag=True, help="The same as --kind real.")
 @click.option(
     "--detach",
     is_flag=True,
@@ -206,6 +206,9 @@ def command(  # noqa: PLR0913 - each option is an argument
 ) -> None:
     """Start a cluster on this machine; create it first if there is none.
 
+    FILE describes it, and the options add to that. The result is saved as exchange.toml in --data,
+    so later starts need neither. `quorumbook apply` changes it.
+
     With --chain, the money is held in a vault and a settler runs beside each node. A cluster that
     has a vault keeps it, whatever --chain says. If a program ends at its start, the exit code is 1.
 
@@ -220,9 +223,15 @@ def command(  # noqa: PLR0913 - each option is an argument
     settlement = SettlementOptions(
         chain, vault, signers, withdrawal_delay=withdrawal_delay, deposits=deposits or ""
     )
-    with failures_explained():
+    with mistakes_listed():
         end_on_sigterm()
-        fields["backups"] = _chosen_backups(data, fields["backups"], fields["url"])
+        refuse_joined_server(data)
+        if file := fields["file"]:
+            if given := [name for name in _given_for_new_cluster() if name != "--rules"]:
+                raise click.UsageError(f"write {', '.join(given)} into {file} instead")
+            plan = replace(plan_in(read_exchange(file, is_local=True)), rules=rules)
+        else:
+            fields["backups"] = _chosen_backups(data, fields["backups"], fields["url"])
         if holds_cluster(data):
             _say_ignored(open_deployment(data))
         try:
@@ -246,9 +255,9 @@ def command(  # noqa: PLR0913 - each option is an argument
 
 def _chosen_backups(data: Path, store: str, url: str) -> str:
     """Return the store, or "". An exchange that gets a public address must have decided on one."""
-    has_store = bool(read_wanted(data).backups)
+    has_store = holds_cluster(data) and bool(read_saved(data).backups)
     if store == NONE and has_store:
-        raise click.UsageError(f"this exchange has backups, which `--backups {NONE}` does not end")
+        raise click.UsageError("to end this exchange's backups, apply its file without `backups`")
     if url and not store and not has_store:
         raise click.UsageError(
             "all nodes share one disk, so its loss would end the exchange. With --url, give "
@@ -270,15 +279,18 @@ def _is_given(option: str) -> bool:
     return source is not ParameterSource.DEFAULT
 
 
-def _say_ignored(deployment: Deployment) -> None:
-    """Warn about options that only apply to a new cluster, if this one existed before."""
+def _given_for_new_cluster() -> list[str]:
     context = click.get_current_context()
-    given = [
+    return [
         f"--{name.replace('_', '-')}"
         for name in ("nodes", "base_port", "profile", "client_tls", "rules", "launch_limits")
         if context.get_parameter_source(name) is ParameterSource.COMMANDLINE
     ]
-    if given:
+
+
+def _say_ignored(deployment: Deployment) -> None:
+    """Warn about options that only apply to a new cluster, if this one existed before."""
+    if given := _given_for_new_cluster():
         print_lines(
             f"the cluster in {deployment.root} exists, with {len(deployment.members)} nodes: "
             f"{', '.join(given)} ignored",

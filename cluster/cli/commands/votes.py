@@ -8,8 +8,10 @@ import click
 
 from quorumbook.client import Client, Reply
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
+from quorumbook.cluster.cli.commands.options.office_work import office_of
 from quorumbook.cluster.cli.commands.options.questions import require_yes
 from quorumbook.cluster.cli.commands.options.titles import publish_voted_rules
+from quorumbook.cluster.cli.commands.reporting.currency import currency
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.cli.commands.resuming import (
@@ -20,7 +22,6 @@ from quorumbook.cluster.cli.commands.resuming import (
 )
 from quorumbook.cluster.cli.commands.upgrade_rules import await_readiness
 from quorumbook.cluster.cli.commands.venue_access import read, trade
-from quorumbook.cluster.cli.commands.vote_words import VoteReader, Words
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.times import at_text
@@ -37,6 +38,9 @@ from quorumbook.cluster.runtime.venue.votes import (
     number_in,
     waiting_commands,
 )
+from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.reviews import Review, Reviewer
+from quorumbook.cluster.services.markets.life.signing import publish_start
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.entries import NEWEST_RULES
 
@@ -71,7 +75,7 @@ def list_votes(*, data: Path) -> Result:
         {
             "id": one.id,
             "command": one.text,
-            "about": [*words.summary, *words.rules],
+            "about": [*words.summary(currency()), *words.rules],
             "keys": [vote.key for vote in one.votes],
             "missing": one.missing,
             "expiry_ns": one.votes[0].expiry_ns,
@@ -82,7 +86,7 @@ def list_votes(*, data: Path) -> Result:
     lines = [
         line
         for one, words in waiting
-        for line in ("", *_lines(one, words.summary), f"  {_join(one)}")
+        for line in ("", *_lines(one, words.summary(currency())), f"  {_join(one)}")
     ]
     return Result(
         {"protected": protection.complete, "operators": protection.operators, "votes": rows},
@@ -116,7 +120,7 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
         )
     ((found, words),) = waiting
     if not yes:
-        print_lines(*_lines(found, [*words.summary, *words.rules]), err=True)
+        print_lines(*_lines(found, [*words.summary(currency()), *words.rules]), err=True)
         if not sys.stdin.isatty():
             raise click.ClickException("nobody can be asked here; check the command, and add --yes")
         require_yes("Vote for it?")
@@ -137,13 +141,15 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
                 "--rules TEXT` with the text that was voted for. That may need another vote",
                 err=True,
             )
+    if kind == commands.EVENT_TIMES:
+        read(data, partial(_publish_start, data, Command.voted(found.votes[0])))
     protects = kind in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
     next_steps = read(data, partial(_finish_protection, data)) if protects else []
     return Result(
         {"id": found.id, "command": found.text, "log_index": index},
         *(["the restored exchange has every batch of the vault"] * agrees),
         f"executed at log index {index}: {found.text}",
-        *(f"  {line}" for line in words.summary),
+        *(f"  {line}" for line in words.summary(currency())),
         *next_steps,
     )
 
@@ -167,15 +173,21 @@ def withdraw(*, data: Path) -> Result:
 
 async def _waiting(
     data: Path, client: Client, only: str | None = None
-) -> list[tuple[WaitingCommand, Words]]:
+) -> list[tuple[WaitingCommand, Review]]:
     """Return the commands that wait, or the one with an id, and what each is about."""
     found = await waiting_commands(client) if await has_rules(client) else []
-    reader = VoteReader(data, client)
-    return [
-        (waiting, await reader.words(waiting.votes[0]))
-        for waiting in found
-        if only in {None, waiting.id}
-    ]
+    with office_of(data, client, writes=False) as office:
+        reviewer = Reviewer(office)
+        return [
+            (waiting, await reviewer.review(Action((Command.voted(waiting.votes[0]),))))
+            for waiting in found
+            if only in {None, waiting.id}
+        ]
+
+
+async def _publish_start(data: Path, command: Command, client: Client) -> None:
+    with office_of(data, client) as office:
+        await publish_start(office, command)
 
 
 async def _finish_protection(data: Path, client: Client) -> list[str]:

@@ -22,6 +22,7 @@ from quorumbook.cluster.cli.commands.reporting.failures import failures_explaine
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.runtime.local.deployment import holds_cluster
+from quorumbook.cluster.runtime.local.own_key import chosen_file
 from quorumbook.cluster.runtime.output.console import print_json, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
@@ -44,7 +45,7 @@ def command() -> None:
     "file",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
     required=True,
-    help="Settings file, as described in docs/exchange/web-process.md.",
+    help="Settings file, as described in docs/reference/settings.md.",
 )
 @click.option(
     "--port",
@@ -80,18 +81,23 @@ def run(*, file: Path, as_json: bool, port: int | None = None) -> None:
 
 
 @command.command("login", short_help="print an address that opens the operator's page")
+@click.option("--url", default="", help="The site's address, to log in from any machine.")
 @web_settings_option
 @data_option
 @json_option
-def login(*, data: Path, as_json: bool) -> None:
+def login(*, url: str, data: Path, as_json: bool) -> None:
     """Print an address that opens the operator's page. It works once, within ten minutes.
+
+    With --url or `quorumbook --as KEY`, a key with the role reader or operator signs the address.
+    That login only reads, and ends when the key is revoked. Otherwise this needs the web server's
+    own key, and the login may also edit texts.
 
     Example: quorumbook web login
     """
-    from quorumbook.cluster.services.web.administration import operator_address
+    from quorumbook.cluster.services.web.administration import operator_address, reader_address
 
     with failures_explained(ClientError, ValueError):
-        address = operator_address(data)
+        address = reader_address(data, url) if url or chosen_file(data) else operator_address(data)
     if as_json:
         print_json({"url": address})
     else:

@@ -45,7 +45,7 @@ from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.runtime.chain import wallet
 from quorumbook.cluster.runtime.local.addresses import in_use
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment, ensure_key
-from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.settings_files import write_settings
 from quorumbook.cluster.runtime.local.side_processes import SideProcess, require
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.venue.clients import read, trade
@@ -156,13 +156,12 @@ def strip_on_page(deployment: Deployment, server: DemoServer) -> Iterator[None]:
     from quorumbook.cluster.operations.deploy.web import prepare_web
     from quorumbook.cluster.services.web.processes import FILE
 
-    file, line = prepare_web(deployment).folder / FILE, b"demo_port = %d\n" % server.server_port
-    replace(file, line + file.read_bytes())
+    file, strip = prepare_web(deployment).folder / FILE, {"demo_port": server.server_port}
+    write_settings(file, {}, strip)
     try:
         yield
     finally:
-        with suppress(FileNotFoundError):
-            replace(file, file.read_bytes().replace(line, b""))
+        write_settings(file, strip, {})
 
 
 def _with_league(root: Path, server: DemoServer) -> Path:

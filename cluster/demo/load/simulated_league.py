@@ -46,7 +46,9 @@ draws = "market"
 rules = "A simulated match, played at ten times the usual speed. The score after 90 minutes counts."
 ahead = "1h"
 poll = "2s"
+lines = ["spread", "total"]
 challenge = "20s"
+line_challenge = "20s"
 liquidity = 100000
 taker_delay = "1.25s"
 
@@ -84,6 +86,16 @@ pause = "2s"
 spread = 0.02
 live_spread = 0.03
 in_play = true
+
+[matches.odds.spreads]
+line = "/spread/0"
+home_odds = "/spread/1"
+away_odds = "/spread/2"
+
+[matches.odds.totals]
+line = "/total/0"
+over_odds = "/total/1"
+under_odds = "/total/2"
 
 [parlays]
 cash = 1000000
@@ -140,7 +152,18 @@ class SimulatedLeague:
             "clock": f"{min(_MINUTES, minute + 1)}'",
             "period": "1st half" if 2 * minute < _MINUTES else "2nd half",
             "odds": _chances(home - away, *(one * (1 - played) for one in expected)),
+            "spread": _line(-1.5, expected, lambda home, away: home - away > 1),
+            "total": _line(2.5, expected, lambda home, away: home + away > 2),
         }
+
+
+def _line(
+    number: float, expected: tuple[float, float], wins: Callable[[int, int], bool]
+) -> list[float]:
+    """Return a line, and the chances of its two sides before the match."""
+    scores = (score for score in product(range(_GOALS_MAX), repeat=2) if wins(*score))
+    chance = sum(_poisson(home, expected[0]) * _poisson(away, expected[1]) for home, away in scores)
+    return [number, round(chance, 4), round(1 - chance, 4)]
 
 
 def _chances(lead: int, home_expected: float, away_expected: float) -> list[float]:

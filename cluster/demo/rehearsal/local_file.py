@@ -36,7 +36,7 @@ def local_file(
 ) -> ExchangeFile:
     """Return the file. It copies fields by name, so that a new one is never copied by mistake.
 
-    Markets, alerts and links to the chain are left out, because they lead to real services.
+    Markets, alerts, webhooks and links to the chain are left out: they lead to real services.
     """
     hosts, vault, local = file.hosts, file.vault, {"": "", **local_hosts(file)}
     return ExchangeFile(

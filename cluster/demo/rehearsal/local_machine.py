@@ -18,6 +18,7 @@ from quorumbook.cluster.operations.machines.units import (
     unit_text,
 )
 from quorumbook.cluster.operations.releases.services import program_of
+from quorumbook.cluster.runtime.local.settings_files import read_values
 from quorumbook.config.durable_files import write_whole
 
 _SOCKET: Final = "/run/quorumbook-signer/socket"
@@ -121,10 +122,9 @@ class LocalMachine(Machine):
         def values(name: str) -> list[str]:
             return re.findall(f"(?m)^{name}=-?(.*)", unit)
 
-        lines = values("Environment")
-        for file in (self.root / name.lstrip("/") for name in values("EnvironmentFile")):
-            lines += file.read_text().splitlines() if file.exists() else []
-        variables = dict(line.split("=", 1) for line in lines)
+        variables = dict(line.split("=", 1) for line in values("Environment"))
+        for name in values("EnvironmentFile"):
+            variables |= read_values(self.root / name.lstrip("/"))
         for name in values("StateDirectory"):
             (self.data.parent / name).mkdir(mode=0o700, exist_ok=True)
         program, *arguments = values("ExecStart")[0].split()

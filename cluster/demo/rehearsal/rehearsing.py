@@ -69,6 +69,8 @@ def rehearsal_of(
         for warning in check_new_file(path, text):
             tell(f"warning: {warning}")
     real = parse_exchange(text, str(path))
+    if not real.has_vault:
+        raise DeploymentError(f"a rehearsal is for real money. Try {path} with `quorumbook up`")
     if any(folder.glob("*")):
         raise DeploymentError(f"{folder} is not empty: name another --folder, or delete it")
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -200,7 +202,8 @@ class Rehearsal:
         """Take one step of each person's command after the other. The first of them leads."""
         leader, *others = (self.operators[name] for name in operators)
         path = Path(leader.data.name, FILE) if replaced else Path(FILE)
-        words = f"launch {path}" + f" --replace {replaced}" * bool(replaced)
+        verb = "launch" if leader.data.exists() else "restore"
+        words = f"apply --replace {replaced}" if replaced else f"{verb} {path}"
         lead = partial(launch, leader.home / path, replace=replaced)
         commands, is_invited = self._operate(leader, words, lead), False
         while True:
@@ -227,7 +230,7 @@ class Rehearsal:
         self._show(who, words + (f" --safe {safe.name}" if safe else ""))
         if self._by_hand:
             return []
-        tell = self._teller(who.home.name) if words.startswith("launch") else lambda _: None
+        tell = self._teller(who.home.name) if words != "approve" else lambda _: None
         person = dataclasses.replace(who.person(tell), safe=safe)
         steps = command(Operator(who.data, person, lambda fingerprint: fingerprint))
         return [self._ending.enter_context(closing(steps))]

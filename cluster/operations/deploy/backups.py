@@ -7,26 +7,25 @@ DATA/backup.key  signs the backups
 from pathlib import Path
 
 from quorumbook.cluster.operations.deploy.programs import BACKUP
+from quorumbook.cluster.operations.deploy.saved_file import read_saved
 from quorumbook.cluster.operations.deploy.starter import start_program
-from quorumbook.cluster.operations.deploy.wanted import read_wanted, want
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.local.side_processes import stop_side_processes
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.service.backup_progress import FOLDER
+from quorumbook.cluster.runtime.service.backup_progress import FOLDER, PROGRESS_FILE
 from quorumbook.cluster.services.backups.backup_key import FILE, BackupKey, key_in, write_key
 
 
-def choose_store(root: Path, store: str) -> None:
-    """Keep where a cluster's backups go. A process that writes to another store is stopped."""
-    store = store if "://" in store else str(Path(store).expanduser().absolute())
-    if store != read_wanted(root).backups:
-        stop_side_processes(root, [BACKUP.folder])
-        _create_first_key(root)
-        want(root, BACKUP, store)
+def change_store(root: Path, store: str) -> None:
+    """Stop the process that writes to another store. Without one, no settler waits for it."""
+    stop_side_processes(root, [BACKUP.folder])
+    if not store:
+        for file in root.glob(f"node-*/{FOLDER}/{PROGRESS_FILE}"):
+            file.unlink()
 
 
-def _create_first_key(root: Path) -> None:
+def create_first_key(root: Path) -> None:
     """Create a key, unless the cluster has backups: their store would refuse it."""
     if key_in(root) is None and not any(root.glob(f"node-*/{FOLDER}")):
         write_key(root / FILE, BackupKey.new())
@@ -35,8 +34,9 @@ def _create_first_key(root: Path) -> None:
 
 def start_backups(deployment: Deployment) -> None:
     """Start to back up the first voter that runs here, unless backups run."""
-    store = read_wanted(deployment.root).backups
+    store = read_saved(deployment.root).backups
     number = next(filter(deployment.running, deployment.voters), None)
     if not store or number is None:
         raise DeploymentError("backups need a node that runs here, and `up --backups STORE`")
+    create_first_key(deployment.root)
     start_program(deployment, BACKUP, store, n=number)

@@ -1,49 +1,68 @@
-"""Starts what a cluster wants beside its nodes and settlers, and waits for all of it."""
+"""Brings the programs beside a cluster's nodes and settlers to what its file says."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from importlib import import_module
-from typing import Self
+from pathlib import Path
+from typing import Any, Self
 
-from quorumbook.cluster.operations.deploy.backups import choose_store
+from msgspec import structs
+
+from quorumbook.client import Client
+from quorumbook.cluster.operations.deploy.backups import change_store
 from quorumbook.cluster.operations.deploy.description import Description
-from quorumbook.cluster.operations.deploy.history import (
-    choose_database,
-    has_history,
-    require_database,
-)
+from quorumbook.cluster.operations.deploy.history import choose_database, require_database
+from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.deploy.markets import run_markets
+from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.play import prepare_play, terms_lines
 from quorumbook.cluster.operations.deploy.programs import (
-    GRANTER,
-    PROGRAMS,
+    MARKETS_FOLDERS,
     RECORDER,
     WEB,
-    ProgramKind,
+)
+from quorumbook.cluster.operations.deploy.saved_file import (
+    OPTIONAL,
+    UNFINISHED,
+    keep_named_files,
+    new_file,
+    read_saved,
+    save,
+    saved_text,
+    vault_terms,
+    wants,
 )
 from quorumbook.cluster.operations.deploy.settlement import settlement_names
-from quorumbook.cluster.operations.deploy.site import read_site_files
 from quorumbook.cluster.operations.deploy.starter import NotStartedError, await_programs
-from quorumbook.cluster.operations.deploy.wanted import FILE, read_wanted
-from quorumbook.cluster.operations.deploy.web import choose_processes, choose_site, choose_url
-from quorumbook.cluster.runtime.local.deployment import Deployment
+from quorumbook.cluster.operations.deploy.web import remember_generated
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, ExchangeFile
+from quorumbook.cluster.operations.public_file.named_files import read_named_files
+from quorumbook.cluster.runtime.local.deployment import Deployment, genesis_limits, holds_cluster
 from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.settings_files import dotted
+from quorumbook.cluster.runtime.local.side_processes import found, lock_file, stop_side_processes
 from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.runtime.venue.roles import agree, protect_cluster
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.programs import RECORD, is_remembered, remembered_file
+from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.config.text_files import parse_toml
+from quorumbook.node.domain.limits import Limit
 
 
 @dataclass(slots=True)
 class Beside:
-    """What a description asks for, in addition to what the cluster wants already."""
+    """Runs them, and waits for all of them."""
 
     description: Description
-    asked: set[ProgramKind]
+    before: ExchangeFile
+    file: ExchangeFile
+    named_files: dict[str, bytes]
     markets: MarketsFile | None
-    site: dict[str, bytes]
-    """The files of a founder's site, by name."""
+    """A markets file that is named now, and must be accepted."""
     play: str | None
     """`start` sets it to the name that the exchange's play money has."""
     failures: list[str] = field(default_factory=list)
@@ -51,48 +70,106 @@ class Beside:
     _started: list[str] = field(default_factory=list)
 
     @classmethod
-    def of(cls, description: Description) -> Self:
+    def of(cls, description: Description, root: Path) -> Self:
         """Read the files that a description names, so that a bad one starts nothing."""
-        markets = read_markets_file(description.markets) if description.markets else None
-        site = read_site_files(description.site) if description.site else {}
-        return cls(description, description.programs, markets, site, description.play)
+        is_half_restored = (root / UNFINISHED).exists() and not (root / FILE).exists()
+        if is_half_restored and not description.is_restored:
+            raise DeploymentError(f"{root} is half restored: repeat `quorumbook restore`")
+        is_new = not holds_cluster(root)
+        before = new_file(description.plan) if is_new else read_saved(root)
+        description, file, named_files = description.resolved(before, is_new=is_new)
+        path = root / file.markets
+        is_named = bool(description.markets or (description.file and not description.is_restored))
+        is_named |= path != remembered_file(root)
+        markets = read_markets_file(path) if file.markets and is_named else None
+        if is_new or description.is_restored:  # Its log has the file's limits, or later ones.
+            before = structs.replace(before, limits=file.limits)
+        return cls(description, before, file, named_files, markets, description.play)
+
+    def differences(self, root: Path) -> list[str]:
+        """Return a line for each value and each named file that changes."""
+        old, new = (
+            [f"{name} = {value}" for name, value in dotted(parse_toml(saved_text(file))).items()]
+            for file in (self.before, self.file)
+        )
+        changed = [f"- {line}" for line in old if line not in new]
+        changed += [f"+ {line}" for line in new if line not in old]
+        kept = read_named_files(root, self.before, {})
+        changed += [
+            f"{name} changes."
+            for name, content in self.named_files.items()
+            if content != kept.get(name)
+        ]
+        if self.markets and not is_remembered(root, self.markets.record):
+            changed.append(f"{self.markets.path} is imported.")
+        return changed
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
-        root = deployment.root
-        for name in sorted(set(read_wanted(root).programs) - {one.name for one in PROGRAMS}):
-            print_lines(f"warning: {root / FILE} names an unknown program, {name!r}", err=True)
-        if self.description.history or (RECORDER in self.asked and not has_history(root)):
+        is_first = wants(self.file, RECORDER) and not wants(self.before, RECORDER)
+        if self.description.history or is_first:
             require_database(deployment, self.description.history or "")
 
     def start(self, deployment: Deployment) -> None:
-        """Start the programs that have a starter of their own. Somebody must lead."""
+        """Save the file, and start these programs. Somebody must lead."""
         root = deployment.root
         if self.description.history:
             choose_database(root, self.description.history)
         if self.play is not None:
             self.play = prepare_play(root, self.play)
-        elif WEB in self.asked or WEB in read_wanted(root):
+        elif wants(self.file, WEB):
             with self._noting(DeploymentError):  # The nodes serve without the granter.
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
-            self.asked.add(GRANTER)
             replace(root / CURRENCY_FILE, self.play.encode())
-        if self.description.url:
-            choose_url(deployment, self.description.url)
-        if self.description.web_processes:
-            choose_processes(root, self.description.web_processes)
-        if self.description.backups:
-            choose_store(root, self.description.backups)
-        if self.site:
-            choose_site(deployment, self.site)
-        wanted = read_wanted(root)
-        for kind in PROGRAMS:
-            if kind.starter and (kind in self.asked or kind in wanted):
-                module, name = kind.starter.split(".")
-                with self._noting(DeploymentError):
-                    getattr(import_module(f"{__package__}.{module}"), name)(deployment)
-                    self._started.append(kind.folder.format(n=1))
+        self._set_limits(root)
+        self._end_others(deployment)
+        planned = processes_of_folder(self._save(deployment))
+        for kind in dict.fromkeys(process.kind for process in planned):
+            module, name = kind.starter.split(".")
+            with self._noting(DeploymentError):
+                getattr(import_module(f"{__package__}.{module}"), name)(deployment)
+                self._started.append(kind.folder.format(n=1))
+
+    def _set_limits(self, root: Path) -> None:
+        """Set those that the file changes. Others may have been set with `config limit`."""
+        before, after = (
+            genesis_limits(file.profile, file.limits) for file in (self.before, self.file)
+        )
+        for limit, old, new in zip(Limit, before, after, strict=True):
+            if old != new:
+                agree(root, partial(_configure, limit=limit, value=new))
+
+    def _end_others(self, deployment: Deployment) -> None:
+        """Stop the programs that have no entry any more, and those that must read a new one."""
+        root, file = deployment.root, self.file
+        planned = {process.folder for process in processes_of_folder(file)}
+        ended = [
+            name for name in found(root, [one.pattern for one in OPTIONAL]) if name not in planned
+        ]
+        if not file.markets:
+            ended += MARKETS_FOLDERS
+            (root / RECORD).unlink(missing_ok=True)
+        for name in found(root, ended):
+            stop_side_processes(root, [name])
+            lock_file(root, name).unlink()  # Otherwise `status` would report it as stopped.
+        if file.backups != self.before.backups:
+            change_store(root, file.backups)
+
+    def _save(self, deployment: Deployment) -> ExchangeFile:
+        root, vault = deployment.root, bound_vault(deployment.root)
+        # A markets file is named once it is accepted.
+        facts: dict[str, Any] = {"markets": str(remembered_file(root) or "")}
+        if self.play:
+            facts |= {"kind": Kind.PLAY.value, "currency": self.play}
+        if vault:
+            delay = self.file.vault.withdrawal_delay
+            facts["vault"] = structs.replace(vault_terms(vault), withdrawal_delay=delay)
+        remember_generated(deployment, self.before)
+        if keep_named_files(root, self.file, self.named_files):
+            stop_side_processes(root, found(root, [WEB.pattern]))
+        save(root, saved := structs.replace(self.file, **facts))
+        return saved
 
     def finish(self, deployment: Deployment) -> list[str]:
         """Start the programs of the markets file, and wait for all; return lines for the user."""
@@ -115,3 +192,7 @@ class Beside:
             yield
         except kind as error:
             self.failures.append(str(error))
+
+
+async def _configure(client: Client, limit: Limit, value: int) -> None:
+    await client.admin.configure(limit, value)

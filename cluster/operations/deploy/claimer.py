@@ -8,9 +8,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.operations.deploy.plan import least_claimed
 from quorumbook.cluster.operations.deploy.programs import CLAIMER
 from quorumbook.cluster.operations.deploy.starter import start_program
-from quorumbook.cluster.operations.deploy.wanted import read_wanted
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.local.process_table import listening_addresses
 from quorumbook.cluster.runtime.local.secret_files import make_folder
@@ -19,27 +19,16 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.settlement.bound_vault import BoundVault, bound_vault
 from quorumbook.config.outgoing.blocking import fetch_internal
 
-LEAST: Final = "1"
-"""USDC."""
 RELAY_LEAST: Final = "5"
 """USDC."""
 DAILY_GAS: Final = "0.005"
 """ETH."""
-_DEVELOPMENT_LEAST: Final = "0.01"
 _DEVELOPMENT_DAILY_GAS: Final = "1"
 
 
 def key_file(root: Path) -> Path:
     """Return the file with the key that pays the gas."""
     return root / CLAIMER.folder / "gas.key"
-
-
-def claimed_from(root: Path) -> str:
-    """Return the least amount in USDC that the cluster's claimer claims; "" without one."""
-    vault = bound_vault(root)
-    if vault is None or CLAIMER not in read_wanted(root):
-        return ""
-    return _DEVELOPMENT_LEAST if vault.usdc else LEAST
 
 
 def claims_left(process: int | None) -> int | None:
@@ -64,9 +53,7 @@ def start_claimer(deployment: Deployment) -> None:
     key = read_key(file) if file.exists() else make_key(file)
     if vault.usdc:
         _give_ether(vault, key)
-    least, daily = (
-        (_DEVELOPMENT_LEAST, _DEVELOPMENT_DAILY_GAS) if vault.usdc else (LEAST, DAILY_GAS)
-    )
+    least, daily = least_claimed(vault), _DEVELOPMENT_DAILY_GAS if vault.usdc else DAILY_GAS
     limits = ("--least", least, "--daily-gas", daily, "--relay-daily-gas", daily)
     start_program(deployment, CLAIMER, *limits)
 

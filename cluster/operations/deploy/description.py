@@ -1,15 +1,39 @@
-"""The description of an exchange, from which commands, fault runs and tests build one."""
+"""What `up` is asked for: a public file, and options that add to it. Tests build it directly."""
 
+import os
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Self
+from typing import Any, Final, Self
+
+from msgspec import structs
 
 from quorumbook.cluster.operations.deploy.kinds import Kind
-from quorumbook.cluster.operations.deploy.programs import CLAIMER, PAYER, RECORDER, WEB, ProgramKind
+from quorumbook.cluster.operations.deploy.programs import CLAIMER, PAYER, RECORDER, WEB
+from quorumbook.cluster.operations.deploy.saved_file import OPTIONAL, with_program
 from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
-from quorumbook.cluster.runtime.local.deployment import Plan
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    CHAIN_VARIABLE,
+    FILE,
+    NO_VAULT,
+    ExchangeFile,
+    Hosts,
+    mistakes_error,
+    read_exchange,
+)
+from quorumbook.cluster.operations.public_file.named_files import (
+    mistakes_in_files,
+    read_named_files,
+)
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Plan, genesis_limits
+from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.settlement.bound_vault import DEVELOPMENT
+from quorumbook.config.text_files import read_text
+
+_OF_SERVERS: Final = (
+    *("release", "operators", "administrators", "alerts", "parlays"),
+    *("late_limit", "keep_unfilled_orders_days", "encrypt_backups"),
+)
 
 
 class ContradictionError(DeploymentError):
@@ -28,6 +52,7 @@ class Description:
     play: str | None = None
     """The name of the play money; "" for the one that the exchange has, or the default."""
     protect: bool = False
+    """Without `signed_commands`, only tests use it."""
     signed_commands: bool = False
     web: bool = False
     url: str = ""
@@ -42,6 +67,66 @@ class Description:
     backups: str = ""
     web_processes: int | None = None
     """None keeps the number that the exchange has, which is 1 at first."""
+    file: Path | None = None
+    """It takes the place of the exchange's saved file."""
+    is_restored: bool = False
+    """Whether the log already has the kind and the limits that `file` names."""
+
+    def resolved(
+        self, saved: ExchangeFile, *, is_new: bool
+    ) -> tuple[Self, ExchangeFile, dict[str, bytes]]:
+        """Return it completed, the file to save, and the files that it names anew."""
+        file, files, asked = saved, dict[str, bytes](), self
+        if self.file:
+            file, files = _read_local(self.file, None if is_new or self.is_restored else saved)
+            is_new_kind = (is_new or file.kind != saved.kind) and not self.is_restored
+            asked = self._with_vault_of(file, is_new_kind=is_new_kind)
+        whole = asked.completed(is_new=is_new)
+        if whole.site:
+            site, pictures = read_site(whole.site)
+            files = {name: one for name, one in files.items() if not name.startswith("site.")}
+            file, files = structs.replace(file, site=site), files | pictures
+        return whole, whole._added_to(file), files  # noqa: SLF001 - of the same class
+
+    def _with_vault_of(self, file: ExchangeFile, *, is_new_kind: bool) -> Self:
+        """Add what a file says about the money. An exchange of no named kind stays as it is."""
+        vault, wish = file.vault, self.settlement
+        chain = os.environ.get(CHAIN_VARIABLE, "") if vault.chain == CHAIN_VARIABLE else vault.chain
+        delay = (
+            vault.withdrawal_delay if vault.withdrawal_delay != NO_VAULT.withdrawal_delay else None
+        )
+        if file.has_vault:
+            wish = wish._replace(
+                chain=wish.chain or chain or DEVELOPMENT,
+                vault=wish.vault or vault.address * is_new_kind,
+                withdrawal_delay=wish.withdrawal_delay or delay,
+                deposits=wish.deposits or vault.deposits,
+            )
+        return replace(
+            self,
+            kind=self.kind or (Kind(file.kind) if is_new_kind else None),
+            settlement=wish,
+            play=self.play or file.currency or self.play,
+            web=self.web or bool(file.hosts.web),
+            backups=self.backups or file.backups,
+        )
+
+    def _added_to(self, file: ExchangeFile) -> ExchangeFile:
+        asked = {CLAIMER: self.claimer, PAYER: self.payer, RECORDER: self.history is not None}
+        for kind in (kind for kind, is_asked in asked.items() if is_asked):
+            file = with_program(file, kind)
+        if self.web:
+            file = with_program(file, WEB, self.web_processes or len(file.hosts.web) or 1)
+        store = self.backups or file.backups
+        if store and "://" not in store:
+            store = str(Path(store).expanduser().absolute())
+        return structs.replace(
+            file,
+            kind=Kind.REAL.value if self.signed_commands else file.kind,
+            url=self.url or file.url,
+            backups=store.rstrip("/"),
+            markets=str(self.markets.absolute()) if self.markets else file.markets,
+        )
 
     def completed(self, *, is_new: bool = True) -> Self:
         """Add what the kind and the other fields imply. Raises ContradictionError."""
@@ -64,13 +149,6 @@ class Description:
         _check_combination(whole)
         return whole
 
-    @property
-    def programs(self) -> set[ProgramKind]:
-        """The programs that it asks for by name."""
-        records = self.web or self.payer or bool(self.backups) or self.history is not None
-        asked = {WEB: self.web, CLAIMER: self.claimer, PAYER: self.payer, RECORDER: records}
-        return {program for program, is_asked in asked.items() if is_asked}
-
     def _check_kind(self) -> None:
         others = {
             "--play": self.play is not None and self.kind is not Kind.PLAY,
@@ -90,14 +168,79 @@ def _check_combination(whole: Description) -> None:
     if whole.play is not None and (has_chain or whole.claimer or whole.protect):
         raise ContradictionError(
             f"{kind or '--play'} runs without a chain: leave out --chain, QUORUMBOOK_CHAIN, "
-            "--vault, --signer, --claimer, --protect and --signed-commands"
+            "--vault, --signer, --claimer and --signed-commands"
         )
     if vault.deposits == "fast" and not whole.backups:
         raise ContradictionError("--deposits fast needs --backups, to undo a removed deposit")
     option = kind or ("--signed-commands" if whole.signed_commands else "--protect")
     if whole.protect and vault.chain == NONE:
-        raise ContradictionError(
-            f"{option} needs --vault"
-            if whole.plan.hosts
-            else f"{option} needs a vault: leave `--chain none` out"
-        )
+        raise ContradictionError(f"{option} needs a vault: leave `--chain none` out")
+
+
+def plan_in(file: ExchangeFile) -> Plan:
+    """Return the nodes with which a file's exchange begins on this machine."""
+    limits, has_tls = genesis_limits(file.profile, file.limits), bool(file.client_tls)
+    return Plan(
+        len(file.hosts.nodes), file.base_port, file.profile, client_tls=has_tls, limits=limits
+    )
+
+
+def _read_local(path: Path, saved: ExchangeFile | None) -> tuple[ExchangeFile, dict[str, bytes]]:
+    """Return a file for this machine, and the files that it names. Raises DeploymentError."""
+    file = read_exchange(path, is_local=True)
+    files = read_named_files(path.parent, file, {})
+    mistakes = list(mistakes_in_files(file, files))
+    if saved:
+        names = ("base_port", "profile", "client_tls")
+        fixed = [
+            name for name in names if (getattr(file, name) or 0) != (getattr(saved, name) or 0)
+        ]
+        fixed += ["vault"] * (saved.has_vault and not file.has_vault)
+        if saved.has_vault and file.has_vault:
+            old, new = saved.vault, file.vault
+            # A file may leave out the address and the chain, which the first start has chosen.
+            differs = {
+                "address": (new.address or old.address) != old.address,
+                "chain": (new.chain or old.chain) != old.chain,
+                "deposits": new.deposits != old.deposits,
+                "withdrawal_delay": new.withdrawal_delay != old.withdrawal_delay,
+            }
+            fixed += [f"vault.{name}" for name, is_changed in differs.items() if is_changed]
+        mistakes += [
+            (name, f"it is permanent: copy it from the exchange's {FILE}") for name in fixed
+        ]
+        if len(file.hosts.nodes) != len(saved.hosts.nodes):
+            mistakes.append(("hosts.nodes", "`quorumbook members` changes the nodes"))
+    if file.vault.deposits and not file.backups:
+        mistakes.append(("vault.deposits", "it needs `backups`, to undo a removed deposit"))
+    if mistakes:
+        raise mistakes_error(read_text(path), str(path), mistakes)
+    hosts = file.hosts
+    here = Hosts(nodes=(LOCAL_HOST,) * len(hosts.nodes))
+    local = structs.replace(file, **{name: getattr(ExchangeFile(), name) for name in _OF_SERVERS})
+    local = structs.replace(
+        local, hosts=here, markets=file.markets and str((path.parent / file.markets).absolute())
+    )
+    for kind in (kind for kind in OPTIONAL if hosts.of(kind.host_key)):
+        local = with_program(local, kind, len(hosts.of(kind.host_key)))
+    unused = [name for name in _OF_SERVERS if getattr(file, name) != getattr(local, name)]
+    unused += [
+        f"hosts.{n}"
+        for n in Hosts.__struct_fields__
+        if getattr(hosts, n) and not getattr(local.hosts, n)
+    ]
+    if unused:
+        print_lines(f"note: only `launch` uses {', '.join(unused)}", err=True)
+    return local, files
+
+
+def read_site(path: Path) -> tuple[dict[str, Any], dict[str, bytes]]:
+    """Return a site's file as [site], and its pictures. Raises ConfigError for a mistake."""
+    from quorumbook.cluster.services.web.site.appearance import Appearance  # Pillow loads slowly.
+    from quorumbook.cluster.services.web.site.settings import FILES, load_site
+
+    Appearance(site := load_site(path))
+    values = {name: value for name, value in structs.asdict(site).items() if value}
+    return values, {
+        f"site.{name}": Path(values[name]).read_bytes() for name in FILES if name in values
+    }

@@ -27,9 +27,14 @@ from quorumbook.client.history.log_marks import check_cluster, check_mark, read_
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.timing import ClientTiming
 from quorumbook.cluster.operations.deploy.programs import RECORDER
+from quorumbook.cluster.operations.deploy.saved_file import read_saved, wants
 from quorumbook.cluster.operations.deploy.starter import start_program
-from quorumbook.cluster.operations.deploy.wanted import read_wanted
-from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key, open_deployment
+from quorumbook.cluster.runtime.local.deployment import (
+    Deployment,
+    ensure_key,
+    holds_cluster,
+    open_deployment,
+)
 from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
 from quorumbook.cluster.runtime.local.side_processes import running
 from quorumbook.cluster.runtime.output.console import print_lines
@@ -46,7 +51,7 @@ _BRIEFLY: Final = ClientTiming(open=2.0, reply=2.0)
 
 def has_history(root: Path) -> bool:
     """Return whether the cluster in `root` was started with a history before."""
-    return RECORDER in read_wanted(root)
+    return holds_cluster(root) and wants(read_saved(root), RECORDER)
 
 
 def history_process(root: Path) -> int | None:

@@ -85,7 +85,7 @@ class Traits(NamedTuple):
         if self.is_on_public_chain and self.has_old_vault:
             found.append(
                 f"warning: version {self.vault_version} of the vault protects less against stolen "
-                "keys than the newest: see docs/exchange/old-vaults.md"
+                "keys than the newest: see docs/operate/old-vaults.md"
             )
         return found
 
@@ -96,7 +96,7 @@ def require_development_chain(chain_id: int) -> None:
         raise DeploymentError(
             f"a vault on the public chain {chain_id} may hold real money, so its exchange needs "
             "separate machines, several operators and backups. Make it with `quorumbook launch`: "
-            "see docs/exchange/real-money-launch.md"
+            "see docs/start/real-money-launch.md"
         )
 
 

@@ -47,7 +47,7 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
     if parlays := file.parlays:
         needed += max(0, parlays.cash - read(root, partial(_cash_of_house, address=address)))
-    lines = _fund(deployment, address, needed)
+    lines = fund_maker(root, address, needed)
     lines += _vote(root, address, parlays.open_parlays if parlays else 0)
     start_program(deployment, MAKER, markets=file.path)
     return lines
@@ -110,8 +110,9 @@ def _largest_deposit(root: Path) -> int:
     return read(root, lambda client: client.queries.status()).limits[Limit.DEPOSIT_AMOUNT]
 
 
-def _fund(deployment: Deployment, address: bytes, needed: int) -> list[str]:
-    root, vault = deployment.root, bound_vault(deployment.root)
+def fund_maker(root: Path, address: bytes, needed: int) -> list[str]:
+    """Top up the maker's test money or play money; return lines for the user."""
+    vault = bound_vault(root)
     account = read(root, partial(_account_of, address=address))
     missing = needed - (account.cash_free + account.cash_locked if account else 0)
     if missing <= 0:

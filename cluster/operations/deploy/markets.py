@@ -5,7 +5,7 @@ DATA/keys/          creator.key, with which markets are imported and scheduled
 DATA/scheduler/     the scheduler's log; resolvers and the market maker have such folders, too
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Final
@@ -18,16 +18,14 @@ from quorumbook.cluster.operations.deploy.maker import (
     maker_cash,
     start_maker,
 )
-from quorumbook.cluster.operations.deploy.programs import MARKETS_FOLDERS, OF_MARKETS, SCHEDULER
+from quorumbook.cluster.operations.deploy.programs import MARKETS_FOLDERS, SCHEDULER
 from quorumbook.cluster.operations.deploy.resolvers import start_resolvers
+from quorumbook.cluster.operations.deploy.saved_file import note_markets
 from quorumbook.cluster.operations.deploy.starter import (
     NotStartedError,
-    ProgramState,
     await_programs,
     start_program,
-    state_of,
 )
-from quorumbook.cluster.operations.deploy.wanted import forget
 from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.cluster.runtime.local.side_processes import (
@@ -128,6 +126,7 @@ def _accept(deployment: Deployment, file: MarketsFile) -> list[str]:
         lines[-1:-1] = [f"note: markets that are not in the file, and will not open: {len(shut)}"]
     keep_copy(root, file.path, content, kept)
     replace(root / RECORD, file.record)
+    note_markets(root, file.path)
     return lines
 
 
@@ -187,7 +186,6 @@ def _stop_outdated(root: Path, record: bytes) -> None:
         stop_side_processes(root, programs)
         for name in programs:
             lock_file(root, name).unlink()  # The new file may not need this program.
-        forget(root, OF_MARKETS)
 
 
 def require_unedited_file(root: Path) -> None:
@@ -209,8 +207,3 @@ def require_readable_file(root: Path) -> None:
     path = remembered_file(root)
     if path and any(found(root, MARKETS_FOLDERS).values()):
         read_markets_file(path, is_in_use=True)
-
-
-def find_programs(root: Path, patterns: Iterable[str] = MARKETS_FOLDERS) -> list[ProgramState]:
-    """Return the programs, also those that are stopped, with what each says about itself."""
-    return [state_of(root, name) for name in found(root, patterns)]

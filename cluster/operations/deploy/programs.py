@@ -1,14 +1,32 @@
 """The table of all long-running programs.
 
-`up`, `status`, `doctor`, `upgrade` and `create` read it. After a change, write the units,
-Prometheus's jobs and the manual's table again: python -m quorumbook.cluster.operations.machines
+`up`, `launch`, `status`, `doctor` and `upgrade` read it. After a change, write the units and
+Prometheus's jobs again with `python -m quorumbook.cluster.operations.machines`, and the manual's
+table with `python docs/hooks/references.py`.
 """
 
 import re
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, Literal, NamedTuple
 
 from quorumbook.cluster.runtime.local.deployment import PORTS_PER_NODE, SETTLER_PORT
+
+KeyKind = Literal["role", "wallet", "server", "password"]
+Money = Literal["", "vault", "play"]
+
+
+class Key(NamedTuple):
+    """A key that a launched server makes for a program. {n} is the number of its process."""
+
+    name: str
+    kind: KeyKind
+    file: str
+    """From the server's data folder."""
+    role: str = ""
+    money: Money = ""
+    """Only exchanges with such money have it; by default all."""
+    made_on: str = ""
+    """In a plan: the host that makes it, if that is another one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,23 +46,22 @@ class ProgramKind:
 
     Empty if it starts with the vault or the markets file.
     """
-    sign: str = ""
-    """The files by which versions without `programs.json` remembered it."""
+    host_key: str = ""
+    """The key under [hosts] that says where it runs. Several programs may have the same."""
+    money: Money = ""
+    """Only exchanges with such money have it; by default all."""
+    keys: tuple[Key, ...] = ()
+    secrets: tuple[str, ...] = ()
+    """The variables that `join` asks its server's administrator for, and gives its unit."""
     role: str = ""
-    """Of its key."""
-    key: str = ""
-    """The name of that key in the cluster's keys/, which `create` writes."""
-    wallet: str = ""
-    """Where `create` writes a key for money or gas, in the machine's folder."""
+    """Of its key, for the manual."""
     has_database: bool = False
     """Whether it gets the database's address, with its role in `database_roles.py`."""
     variables: str = ""
-    """What `create` sets for its unit if there is a vault, as NAME=VALUE.
+    """What a launch sets for its unit if there is a vault, as NAME=VALUE.
 
     A value may have {vault}, {chain_id} and {rpc}.
     """
-    option: str = ""
-    """The option of `create` that names its host, unless the program is placed with others."""
     port: int | None = None
     """Of the first process's health check and metrics, from the base port."""
     port_step: int = 0
@@ -115,10 +132,12 @@ _LOW_PRIORITY: Final = """
 IOSchedulingPriority=7
 OOMScoreAdjust=500"""
 
+SIGNER_SOCKET: Final = "unix:/run/quorumbook-signer/socket"
 NODE: Final = ProgramKind(
     name="node",
     title="node",
     page="on-call/runbook.md",
+    keys=(Key("stopper-{n}", "role", "keys/stopper.key", "stopper"),),
     command="python -P -m quorumbook.node --config {data}/node-{n}/node.toml",
     port=12,
     port_step=PORTS_PER_NODE,
@@ -143,10 +162,9 @@ ReadWritePaths=/var/lib/quorumbook/node-%i""",
 CHAIN: Final = ProgramKind(
     name="chain",
     title="development chain",
-    page="exchange/settlement.md",
+    page="operate/settlement.md",
     command="settlement {chain} --port {port} --keep {file} --json",
     folder="chain",
-    sign="chain/process.lock",
     port=5,
     health="",
     unit=None,
@@ -154,7 +172,8 @@ CHAIN: Final = ProgramKind(
 SIGNER: Final = ProgramKind(
     name="signer",
     title="signer",
-    page="exchange/vault-deployment.md",
+    page="operate/vault.md",
+    money="vault",
     command="settlement signer --socket /run/quorumbook-signer/socket "
     "--signer-key file:{data}/signer.key --record {data}/signed.db --json",
     checked_by="settler",
@@ -176,9 +195,13 @@ SETTLER: Final = ProgramKind(
     name="settler",
     title="settler",
     page="on-call/settlement.md",
+    money="vault",
+    keys=(
+        Key("settler-{n}", "role", "settler-{n}/settler.key", "replica"),
+        Key("settler-{n}-wallet", "wallet", "settler-{n}/gas.key"),
+    ),
     command="settlement run --config {data}/settler-{n}/settler.toml --json",
     folder="settler-{n}",
-    sign="settler-*/settler.toml",
     role="replica",
     port=PORTS_PER_NODE + SETTLER_PORT,
     port_step=PORTS_PER_NODE,
@@ -189,16 +212,16 @@ SETTLER: Final = ProgramKind(
 CLAIMER: Final = ProgramKind(
     name="claimer",
     title="claimer of withdrawals",
-    page="exchange/back-office.md",
+    page="markets/back-office.md",
+    host_key="claimer",
+    money="vault",
+    keys=(Key("claimer-wallet", "wallet", "../quorumbook-claimer/gas.key"),),
     command=f"settlement claimer --relay {_SERVING}",
     folder="claimer",
     starter="claimer.start_claimer",
-    sign="claimer/gas.key",
     port=8,
     job="quorumbook-claimer",
-    wallet="claimer/gas.key",
     variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
-    option="claimer",
     unit_data="/var/lib/quorumbook-claimer",
     unit_options="--vault ${VAULT} --wallet /var/lib/quorumbook-claimer/gas.key $LIMITS",
     unit="""
@@ -212,13 +235,13 @@ InaccessiblePaths=-/var/lib/quorumbook""",
 RECORDER: Final = ProgramKind(
     name="recorder",
     title="recorder of the history",
-    page="exchange/history.md",
+    page="operate/history.md",
+    host_key="recorder",
+    keys=(Key("history", "role", "keys/history.key", "reader"),),
     command=f"history record {_SERVING}",
     folder="history",
     starter="history.start_history",
-    sign="history/output.log history/process.lock",
     role="reader",
-    key="history",
     has_database=True,
     port=4,
     unit_port="9100",
@@ -228,7 +251,7 @@ RECORDER: Final = ProgramKind(
 PUBLISHER: Final = ProgramKind(
     name="publisher",
     title="publisher of events",
-    page="exchange/history.md",
+    page="operate/exports.md",
     command=f"history publish {_SERVING}",
     has_database=True,
     port=15,
@@ -239,7 +262,7 @@ PUBLISHER: Final = ProgramKind(
 EXPORTER: Final = ProgramKind(
     name="exporter",
     title="exporter of Parquet files",
-    page="exchange/history.md",
+    page="operate/exports.md",
     command=f"history export fills {{data}}/exports/fills --follow {_SERVING}",
     port=16,
     job="quorumbook-history",
@@ -248,14 +271,33 @@ EXPORTER: Final = ProgramKind(
 StateDirectory=quorumbook/exports
 StateDirectoryMode=0700""",
 )
+WEBHOOKS: Final = ProgramKind(
+    name="webhooks",
+    title="sender of webhooks",
+    page="operate/webhooks.md",
+    host_key="recorder",
+    keys=(Key("webhooks", "server", "webhooks/webhooks.key"),),
+    command=f"webhooks run {_SERVING}",
+    folder="webhooks",
+    starter="webhooks.start_webhooks",
+    has_database=True,
+    port=18,
+    job="quorumbook-history",
+    unit=f"{_DATABASE} /var/lib/quorumbook/webhooks",
+)
 WEB: Final = ProgramKind(
     name="web",
     title="web process",
-    page="exchange/web-process.md",
+    page="operate/site.md",
+    host_key="web",
+    keys=(
+        Key("web", "role", "web-{n}/broker.key", "broker"),
+        Key("server", "server", "web/server.key"),
+        Key("web-database", "password", "web/database.key"),
+    ),
     command="web run --config {data}/web-{n}/web.toml --json",
     folder="web-{n}",
     starter="web.start_web",
-    sign="web-*/web.toml",
     role="broker",
     has_database=True,
     port=100,
@@ -273,7 +315,10 @@ InaccessiblePaths=-/var/lib/quorumbook/granter -/var/lib/quorumbook/operator.key
 GRANTER: Final = ProgramKind(
     name="granter",
     title="granter of play money",
-    page="exchange/play-money.md",
+    page="markets/play-money.md",
+    host_key="recorder",
+    money="play",
+    keys=(Key("granter", "role", "granter/granter.key", "operator"),),
     command=f"play run {_SERVING}",
     folder="granter",
     starter="play.start_granter",
@@ -286,14 +331,17 @@ GRANTER: Final = ProgramKind(
 PAYER: Final = ProgramKind(
     name="payer",
     title="payer of rewards",
-    page="exchange/rewards.md",
+    page="markets/rewards.md",
+    host_key="payer",
+    keys=(
+        Key("payer-wallet", "wallet", "payer/wallet.key", money="vault"),
+        Key("payer", "role", "payer/payer.key", "operator", money="play"),
+    ),
     command=f"rewards run {_SERVING}",
     folder="payer",
     starter="payer.start_payer",
-    wallet="data/payer/wallet.key",
     has_database=True,
     variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
-    option="payer",
     port=9,
     job="quorumbook-payer",
     unit_options="--vault=${VAULT} $OPTIONS",
@@ -304,7 +352,7 @@ EnvironmentFile=-/etc/quorumbook/payer.env""",
 BACKUP: Final = ProgramKind(
     name="backup",
     title="backups of node",
-    page="exchange/backups.md",
+    page="operate/backups.md",
     command=f"backup run {{n}} {_SERVING}",
     folder="backup",
     starter="backups.start_backups",
@@ -325,12 +373,12 @@ InaccessiblePaths=-/var/lib/quorumbook/node-%i/cluster.key -/var/lib/quorumbook/
 SCHEDULER: Final = ProgramKind(
     name="scheduler",
     title="scheduler of series",
-    page="exchange/series.md",
+    page="markets/markets-file.md",
+    host_key="scheduler",
+    keys=(Key("creator", "role", "keys/creator.key", "creator"),),
     command=f"series run {{markets}} {_SERVING}",
     folder="scheduler",
-    sign="scheduler/process.lock",
     role="creator",
-    key="creator",
     has_database=True,
     port=6,
     job="quorumbook-scheduler",
@@ -339,12 +387,12 @@ SCHEDULER: Final = ProgramKind(
 RESOLVER: Final = ProgramKind(
     name="resolver",
     title="resolver",
-    page="exchange/resolvers.md",
+    page="markets/resolvers.md",
+    host_key="resolvers",
+    keys=(Key("resolver-{n}", "role", "keys/resolver-{n}.key", "resolver"),),
     command=f"resolver run {{markets}} --role-key {{data}}/keys/resolver-{{n}}.key {_SERVING}",
     folder="resolver-{n}",
-    sign="resolver-*/process.lock",
     role="resolver",
-    key="resolver-{n}",
     has_database=True,
     port=14,
     port_step=PORTS_PER_NODE,
@@ -357,11 +405,11 @@ EnvironmentFile=-/etc/quorumbook/resolver-%i.env""",
 MAKER: Final = ProgramKind(
     name="maker",
     title="market maker",
-    page="exchange/market-maker.md",
+    page="markets/market-maker.md",
+    host_key="maker",
+    keys=(Key("maker-wallet", "wallet", "maker/wallet.key"),),
     command=f"maker run {{markets}} {_SERVING}",
     folder="maker",
-    sign="maker/process.lock",
-    wallet="data/maker/wallet.key",
     has_database=True,
     variables="QUORUMBOOK_MAKER_VAULT={chain_id}:{vault}",
     port=7,
@@ -378,9 +426,10 @@ AUDIT: Final = ProgramKind(
     name="vault-audit",
     title="audit of the vault",
     page="auditors/audit.md",
+    host_key="audit",
+    money="vault",
     command="settlement audit --follow --recent --metrics {metrics} --json",
     variables="VAULT={vault} QUORUMBOOK_RPC={rpc} QUORUMBOOK_RPC_AGREE=1",
-    option="audit",
     port=2,
     unit_port="9102",
     job="quorumbook-vault-audit",
@@ -409,7 +458,8 @@ EnvironmentFile=-/etc/quorumbook/agent.env""",
 BACKUP_TRIAL: Final = ProgramKind(
     name="backup-trial",
     title="trial of the newest backup",
-    page="exchange/backups.md",
+    page="operate/backups.md",
+    host_key="recorder",
     command="backup try --scratch /var/cache/quorumbook-backup-trial --json",
     starts="quorumbook-backup-dump.service",
     unit=f"""
@@ -427,7 +477,7 @@ InaccessiblePaths=-/var/lib/quorumbook""",
 BACKUP_DUMP: Final = ProgramKind(
     name="backup-dump",
     title="weekly dump of the history",
-    page="exchange/backups.md",
+    page="operate/backups.md",
     command="backup dump --json",
     unit=f"""
 Type=oneshot
@@ -446,7 +496,7 @@ OF_SETTLEMENT: Final = (CHAIN, SETTLER)
 OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)
 PROGRAMS: Final = (
     *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, GRANTER, PAYER, BACKUP),
-    *(*OF_MARKETS, AUDIT, AGENT, EXPORTER),
+    *(*OF_MARKETS, AUDIT, AGENT, EXPORTER, WEBHOOKS),
 )
 """In the order of their start. A web process tells users of the claimer, and needs the database."""
 MARKETS_FOLDERS: Final = tuple(one.pattern for one in OF_MARKETS)

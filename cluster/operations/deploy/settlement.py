@@ -15,15 +15,12 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client, RejectedError
 from quorumbook.cluster.operations.deploy.kinds import require_development_chain
 from quorumbook.cluster.operations.deploy.programs import CHAIN, SETTLER
-from quorumbook.cluster.operations.deploy.settings_text import settings_text, settler_values
+from quorumbook.cluster.operations.deploy.saved_file import planned_settings, read_saved
 from quorumbook.cluster.operations.deploy.settler_nodes import follow_nodes, settler_numbers
 from quorumbook.cluster.operations.deploy.starter import (
-    NotStartedError,
-    await_programs,
     side_process,
     start_program,
 )
-from quorumbook.cluster.operations.deploy.wanted import want
 from quorumbook.cluster.runtime.local.addresses import in_use, is_free
 from quorumbook.cluster.runtime.local.deployment import (
     LOCAL_HOST,
@@ -33,6 +30,7 @@ from quorumbook.cluster.runtime.local.deployment import (
 )
 from quorumbook.cluster.runtime.local.processes import POLL_SECONDS, PROGRESS_SECONDS
 from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.local.settings_files import write_values
 from quorumbook.cluster.runtime.local.side_processes import (
     SideProcess,
     require,
@@ -56,7 +54,6 @@ from quorumbook.cluster.services.settlement.bound_vault import (
 )
 from quorumbook.config import Endpoint, fast_deposits
 from quorumbook.config.chain_providers import opinions, provider_urls
-from quorumbook.config.settler import EVERY_MS
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -69,8 +66,6 @@ BATCH_SECONDS: Final = 5
 METRICS_PORT: Final = SETTLER.port_of(0) - PORTS_PER_NODE
 """Of a settler, from its node's port for clients."""
 CHAIN_PORT: Final = CHAIN.port_of(0) - PORTS_PER_NODE
-_DEVELOPMENT_MS: Final = 300
-"""Time between two requests to a local chain, where requests are free."""
 _FILE: Final = "file:"
 
 
@@ -104,7 +99,7 @@ def begin(deployment: Deployment, wish: SettlementOptions) -> None:
     if known is not None and wish.deposits not in {"", known.deposits}:
         raise DeploymentError(
             f"this exchange began with {known.deposits} deposits. To change that, see "
-            "docs/exchange/settlement.md, and leave --deposits out"
+            "docs/operate/settlement.md, and leave --deposits out"
         )
     if kind and running(deployment.root / "chain") is None:
         if kind == ANVIL:
@@ -143,13 +138,11 @@ def complete(
         replace(vault_file(deployment.root), msgspec.json.encode(vault))
     follow_nodes(deployment)
     numbers = settler_numbers(deployment)
-    keys = [_prepare_settler(deployment, number, vault) for number in numbers]
+    keys = [_prepare_settler(deployment, number) for number in numbers]
     bound = vault
     trade(deployment.root, lambda client: _bind(client, bound, keys))
     if is_protected or not kind:
         trade(deployment.root, lambda client: _grant_stopper(client, deployment))
-    if kind:  # Only now: a chain without a vault is deleted after a failure.
-        want(deployment.root, CHAIN)
     for number in numbers:
         start_program(deployment, SETTLER, n=number)
     return vault
@@ -162,15 +155,6 @@ def settlement_names(deployment: Deployment) -> list[str]:
         return []
     settlers = [SETTLER.folder.format(n=number) for number in settler_numbers(deployment)]
     return [CHAIN.folder, *settlers] if vault.usdc else settlers
-
-
-def await_settlers(deployment: Deployment) -> list[str]:
-    """Wait until the settlers answer; return why any has ended."""
-    try:
-        await_programs(deployment.root, settlement_names(deployment))
-    except NotStartedError as error:
-        return [str(error)]
-    return []
 
 
 def settlement_folders(root: Path) -> set[Path]:
@@ -311,9 +295,11 @@ def _join(deployment: Deployment, wish: SettlementOptions) -> BoundVault:
     if read(deployment.root, lambda client: client.vault.state(linearizable=True)) is None:
         require_development_chain(chain_id)  # A restored exchange has its vault already.
     _check_providers(wish.chain, is_new=True)
-    obstacle = fast_deposits.obstacle(chain_id, opinions([wish.chain]))
-    if wish.deposits == "fast" and obstacle:
-        raise DeploymentError(obstacle)
+    if wish.deposits == "fast":
+        try:
+            fast_deposits.require_possible(chain_id, opinions([wish.chain]))
+        except ValueError as error:
+            raise DeploymentError(str(error)) from None
     for number, signer in zip(deployment.voters, wish.signers, strict=True):
         key = Path(signer.removeprefix(_FILE)).resolve()
         folder = _settler_folder(deployment, number)
@@ -349,30 +335,19 @@ def _settler_folder(deployment: Deployment, number: int) -> Path:
     return folder
 
 
-def _prepare_settler(deployment: Deployment, number: int, vault: BoundVault) -> SigningKey:
+def _prepare_settler(deployment: Deployment, number: int) -> SigningKey:
     """Return the key of a node's settler. Its files are created if they do not exist."""
-    folder = _settler_folder(deployment, number)
-    file = folder / "settler.toml"
-    if not file.exists():
-        every_ms, depth = (_DEVELOPMENT_MS, "safe") if vault.usdc else (EVERY_MS, "finalized")
-        values = settler_values(number, "file:signer.key", _metrics_port(deployment, number))
-        values["every_ms"] = every_ms
-        urls = provider_urls(vault.url)
-        place = {"urls": urls, "agree": True, "chain_id": vault.chain_id, "vault": vault.vault}
-        if vault.deposits == "fast":
-            place["deposits"] = vault.deposits
-        text = settings_text("up", "vault-deployment.md", values, {"depth": depth, **place})
-        replace(file, text.encode())
+    root, folder = deployment.root, _settler_folder(deployment, number)
+    name = f"{folder.name}/settler.toml"
+    if not (root / name).exists():
+        host = deployment.member(number).host
+        values = planned_settings(deployment, read_saved(root))[name]
+        if taken := in_use(Endpoint(host, values["http_port"])):
+            raise DeploymentError(
+                f"settler {number} cannot start: its address for metrics, {taken}"
+            )
+        write_values(root / name, values)
     return ensure_key(folder / "settler.key")
-
-
-def _metrics_port(deployment: Deployment, number: int) -> int:
-    """Return the port for a new settler's metrics. Raises DeploymentError if the port is in use."""
-    member = deployment.member(number)
-    end = Endpoint(member.host, member.client_port + METRICS_PORT)
-    if taken := in_use(end):
-        raise DeploymentError(f"settler {number} cannot start: its address for metrics, {taken}")
-    return end.port
 
 
 async def _require_unfunded(client: Client, wish: SettlementOptions) -> None:

@@ -10,14 +10,14 @@ from typing import Final
 
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.local.programs import running_program
-from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.settings_files import read_values, write_settings
 from quorumbook.cluster.runtime.local.side_processes import (
     lock_file,
     start_again,
     stop_side_processes,
 )
 
-_NODE: Final = re.compile(r'^node = "\.\./node-(\d+)/node\.toml"$', re.MULTILINE)
+_NODE: Final = re.compile(r"\.\./node-(\d+)/node\.toml")
 
 
 def settler_numbers(deployment: Deployment) -> list[int]:
@@ -35,15 +35,15 @@ def follow_nodes(deployment: Deployment, moved: int = 0) -> list[str]:
     if deployment.is_spread:
         return []
     files = sorted(deployment.root.glob("settler-*/settler.toml"))
-    nodes = {file: int(found[1]) for file in files if (found := _NODE.search(file.read_text()))}
+    named = {file: _NODE.fullmatch(read_values(file).get("node", "")) for file in files}
+    nodes = {file: int(found[1]) for file, found in named.items() if found}
     members = {member.number for member in deployment.members}
     lines = []
     for file, node in nodes.items():
         if node not in members:
             used = Counter(nodes.values())
             nodes[file] = min(deployment.voters, key=used.__getitem__)
-            line = f'node = "../node-{nodes[file]}/node.toml"'
-            replace(file, _NODE.sub(line, file.read_text()).encode())
+            write_settings(file, {}, {"node": f"../node-{nodes[file]}/node.toml"})
             lines.append(f"{file.parent.name} reads from node {nodes[file]} now")
         if node not in members or node == moved:
             _restart(deployment.root, file.parent.name)

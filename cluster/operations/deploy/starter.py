@@ -12,7 +12,8 @@ from quorumbook.cluster.operations.deploy.programs import (
     ProgramKind,
     kind_of,
 )
-from quorumbook.cluster.operations.deploy.wanted import FILE, read_wanted, want
+from quorumbook.cluster.operations.deploy.saved_file import OPTIONAL, read_saved, want, wants
+from quorumbook.cluster.operations.public_file.exchange_file import FILE, ExchangeFile
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment, open_deployment
 from quorumbook.cluster.runtime.local.process_table import (
     listening_addresses,
@@ -100,12 +101,12 @@ def state_of(root: Path, name: str) -> ProgramState:
 
 def program_states(root: Path) -> list[ProgramState]:
     """Return the processes that run, and the stopped ones of programs that the cluster wants."""
-    wanted, states = read_wanted(root), []
-    for kind in (one for one in PROGRAMS if one.folder):
-        processes = found(root, [kind.pattern])
-        if kind.starter and not processes and (root / FILE).exists():  # Its folder is gone.
-            processes = {kind.folder.format(n=1): None}
-        states += [state_of(root, name) for name, one in processes.items() if one or kind in wanted]
+    states, file = [], read_saved(root) if (root / FILE).exists() else ExchangeFile()
+    for kind in (kind for kind in PROGRAMS if kind.folder):
+        names = list(found(root, [kind.pattern]))
+        if kind in OPTIONAL and not names and wants(file, kind):  # Its folder is gone.
+            names = [kind.folder.format(n=1)]
+        states += [state_of(root, name) for name in names]
     return states
 
 

@@ -8,6 +8,7 @@ from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.operations.deploy.beside import Beside
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.kinds import Kind, Traits, traits_of
+from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.programs import (
     BACKUP,
     SETTLER,
@@ -69,7 +70,7 @@ def start_exchange(data: Path, description: Description, without: Collection[int
     Raises DeploymentError, or the error of a markets file.
     """
     try:
-        beside = Beside.of(description.completed(is_new=not holds_cluster(data)))
+        beside = Beside.of(description, data)
         with locked(data):
             if not holds_cluster(data):
                 return _create(data, beside)
@@ -165,7 +166,8 @@ def _start(
     try:
         with sharing_imports():
             begin(deployment, wish)
-            import_ahead(kind.command for kind in (SETTLER, *beside.asked))  # While nodes start.
+            kinds = (SETTLER, *(process.kind for process in processes_of_folder(beside.file)))
+            import_ahead(dict.fromkeys(kind.command for kind in kinds))  # While the nodes start.
             started = start_nodes(deployment, numbers, spare)
             leader = await_leader(deployment, needed=started)
             _require_kind(beside.description.kind, leader)

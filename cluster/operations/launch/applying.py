@@ -11,16 +11,14 @@ from typing import Final
 from msgspec import to_builtins
 
 from quorumbook.client import Client
-from quorumbook.cluster.operations.deploy.settings_text import dotted
 from quorumbook.cluster.operations.launch import operator_folder, review, signed_settings, undoing
-from quorumbook.cluster.operations.launch.changes import additions, planning
 from quorumbook.cluster.operations.launch.changes.wishes import MISSED
 from quorumbook.cluster.operations.launch.checking import offers_legs
 from quorumbook.cluster.operations.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.proposing import bucket_access
 from quorumbook.cluster.operations.launch.quoting import quoted, short_errors
-from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE, Safe, write_files
+from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe, write_files
 from quorumbook.cluster.operations.launch.settings import limits_of
 from quorumbook.cluster.operations.launch.signed_settings import (
     ChangeStatement,
@@ -39,43 +37,38 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     parse_exchange,
     with_settings,
 )
+from quorumbook.cluster.operations.releases.installed import own_release
 from quorumbook.cluster.operations.releases.quorum import refresh_quorum
 from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue import clients
 from quorumbook.cluster.runtime.venue.maker_votes import missing_votes
 from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
-from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
 _SET_UP: Final = ("alerts", "history", "parlays")
-_FIXED: Final = "`apply` cannot change this: see docs/exchange/changing-settings.md"
-_REASONS: Final = {
-    "vault.deposits": "`apply` cannot change this, because each settler needs suitable providers "
-    "and a restart. See docs/exchange/changing-settings.md#fast-or-final-deposits",
-    **dict.fromkeys(additions.KEYS, f"`launch --add` adds programs. {MISSED}"),
-}
-_OF_A_CHANGE: Final = f"`apply` cannot change this, but `launch --change` can. {MISSED}"
+_FIXED: Final = f"signed settings cannot change this. {MISSED}"
 
 
 def apply(
-    path: Path | None, operator: Operator, confirm: Callable[[], None], *, cancels: bool = False
+    path: Path | None,
+    operator: Operator,
+    confirm: Callable[[], None],
+    *,
+    cancels: bool = False,
+    keeps_servers: bool = False,
 ) -> int:
     """Propose a file, or without one sign the waiting proposal; return the version that counts.
 
     `confirm` is called after the difference was shown, and raises unless the person agrees.
     `cancels` proposes the settings in use as a new version, which ends all earlier proposals.
+    `keeps_servers` proposes only the file's settings, because a change will bring the rest.
     Raises VotesMissingError if more operators must sign, DeploymentError and OSError.
     """
-    if not (operator.data / AGREEMENT).exists():
-        raise RefusedError(f"{operator.data} is no operator's folder from `launch` or `approve`")
-    if path and path.resolve() == (operator.data / PUBLIC_FILE).resolve():
-        raise RefusedError(
-            f"{path} records what is in use. Undo your changes there, and edit a copy"
-        )
     with locked(operator.data):
-        return _Applying(operator).run(path, confirm, cancels=cancels)
+        return _Applying(operator, keeps_servers=keeps_servers).run(path, confirm, cancels=cancels)
 
 
 def machines_behind(file: ExchangeFile, version: int) -> list[str]:
@@ -91,17 +84,14 @@ def machines_behind(file: ExchangeFile, version: int) -> list[str]:
     return found
 
 
-def _why_fixed(name: str) -> str:
-    return _OF_A_CHANGE if name.partition(".")[0] in planning.CHANGEABLE else _FIXED
-
-
 def _change_text(change: SignedSettings, names: list[str]) -> str:
     return f"the change of {', '.join(names)} from {at_text(version_of(change))}"
 
 
 class _Applying:
-    def __init__(self, operator: Operator) -> None:
+    def __init__(self, operator: Operator, *, keeps_servers: bool) -> None:
         """Bring the operator's folder up to date."""
+        self._keeps_servers = keeps_servers
         self._data, self._person = data, person = operator.data, operator.person
         in_log: tuple[int, ...] = ()
         try:
@@ -166,7 +156,7 @@ class _Applying:
         signed = signed.with_signature(self._key)
         if self._name not in (signers := self._signers(signed)):
             raise RefusedError("your key is revoked")
-        missing = self._quorum.size - len(signers)
+        missing = self._quorum.needed(self._file) - len(signers)
         not_in_force = self._vote(signed, is_last=missing <= 0)
         if missing > 0:
             self._bucket.propose(signed)
@@ -207,7 +197,7 @@ class _Applying:
         except DeploymentError as error:
             self._person.warn(f"check the limits later, because you could not vote: {error}")
         self._bucket.publish(signed := signed.with_signature(self._key))
-        if len(self._signers(signed)) < self._quorum.size:
+        if len(self._signers(signed)) < self._quorum.needed(self._file):
             raise VotesMissingError("more of the operators must run `quorumbook apply`")
         self._saved(self._own.with_applied(signed))
         return version_of(signed)
@@ -243,12 +233,14 @@ class _Applying:
             return signed
 
     def _from_file(self, path: Path) -> SignedSettings | None:
-        text = read_text(path)
+        text = operator_folder.completed_text(path, self._data)
+        if self._keeps_servers:
+            text = merged_text(self._own.read(PUBLIC_FILE).decode(), text)
         file = parse_exchange(text, str(path))
         files = named_files.read_named_files(path.parent, file, self._current.files_by_path)
         settings = Settings(text, files, self._quorum)
         self._check(settings, str(path))
-        if file.release != self._file.release:
+        if file.release not in {self._file.release, own_release()}:
             self._person.warn(f"`release` in {path} has no effect: only `upgrade` changes the code")
         waiting = None
         with suppress(DeploymentError):  # A faulty proposal is replaced.
@@ -279,18 +271,14 @@ class _Applying:
         file = settings.file
         wanted, allowed = (dotted(to_builtins(one)) for one in (file, self._effect(settings)[0]))
         names = (wanted.keys() | allowed.keys()) - {"release"}
-        mistakes = [
-            (name, _REASONS.get(name) or _why_fixed(name))
-            for name in names
-            if wanted.get(name) != allowed.get(name)
-        ]
+        mistakes = [(name, _FIXED) for name in names if wanted.get(name) != allowed.get(name)]
         mistakes += named_files.mistakes_in_files(file, settings.files)
         old = set(file_checks.errors_of_limits(self._current.file))
         mistakes += set(file_checks.errors_of_limits(file)) - old
         if file.parlays and not self._own.agreement.maker:
-            mistakes.append(("parlays", "the house is a part of the maker: see `launch --add`"))
+            mistakes.append(("parlays", "the house is a part of the maker: add a markets file"))
         most = max(Counter(file.hosts.resolvers).values(), default=0)
-        if most >= limits_of(file)[Limit.RESOLVER_QUORUM]:
+        if file.has_vault and most >= limits_of(file)[Limit.RESOLVER_QUORUM]:
             mistakes.append(
                 ("limits.resolver_quorum", "one machine's resolvers could decide alone")
             )

@@ -131,13 +131,13 @@ def _check(guest: Guest, first: Letter, operator: Operator, old: Safe | None) ->
         review.check_proposal(proposed, old)
     elif old is not None:
         _require_later(proposed, old)
-    needs, vault = needs_of(proposal, data), VaultWork(proposal.file, person)
+    needs, vault = needs_of(proposal), VaultWork(proposal.file, person)
     person.passphrase()
     operator_folder.offer_authorities(data, proposal)
     for line in review.describe(proposal, old if is_late and proposal.only_hosts else last_seen):
         person.tell(line)
     if markets := markets_of(proposal, data / "proposed"):
-        person.tell(f"Read {markets.file.path} too: resolvers believe the sources that it names.")
+        person.tell(f"Read {markets.path} too: resolvers believe the sources that it names.")
     if proposal.is_new:
         yield from retried("the chain", vault.check_terms)
     listed = (yield from guest.letter(ALL_KEYS, lambda one: one.agreement.machines)).agreement

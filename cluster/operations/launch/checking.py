@@ -2,13 +2,11 @@
 
 from collections.abc import Mapping
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from quorumbook.cluster.operations.launch.messages import Proposal
 from quorumbook.cluster.operations.launch.proposing import markets_beside
-from quorumbook.cluster.operations.launch.settings import markets_of
+from quorumbook.cluster.operations.launch.settings import markets_of, needs_of
 from quorumbook.cluster.operations.public_file.exchange_file import (
-    DEVELOPMENT_CHAINS,
     ExchangeFile,
     Mistake,
     located,
@@ -31,7 +29,7 @@ def check_new_file(path: Path, text: str) -> list[str]:
     file = parse_exchange(text, str(path))
     files = read_named_files(path.parent, file, {})
     mistakes = [*errors_of(file), *mistakes_in_files(file, files), *of_markets(path, text, file)]
-    if not file.vault.address and file.vault.chain_id not in DEVELOPMENT_CHAINS:
+    if not file.vault.address and file.has_real_money:
         mistakes += _omitted_delay(text)
         mistakes = mistakes or _omitted_closing(path, text, file)
     if mistakes:
@@ -75,9 +73,7 @@ def _omitted_delay(text: str) -> list[Mistake]:
 def _omitted_closing(path: Path, text: str, file: ExchangeFile) -> list[Mistake]:
     """Return the first market without a closing time, for a file that has no other mistakes."""
     proposal = Proposal("", "", text, markets_beside(path, file, None), b"", b"", "", "")
-    with TemporaryDirectory() as scratch:
-        markets = markets_of(proposal, Path(scratch))
-    events = markets.file.events if markets else ()
+    events = markets.events if (markets := markets_of(proposal)) else ()
     return [
         ("markets", f"{market.title!r}: {NEEDS_CLOSING}")
         for event in events
@@ -88,6 +84,5 @@ def _omitted_closing(path: Path, text: str, file: ExchangeFile) -> list[Mistake]
 
 def offers_legs(proposal: Proposal) -> bool:
     """Return whether its markets can be legs of parlays. Raises DeploymentError for a mistake."""
-    with TemporaryDirectory() as scratch:
-        markets = markets_of(proposal, Path(scratch))
-    return markets is not None and markets.file.has_legs
+    needs_of(proposal)
+    return (markets := markets_of(proposal)) is not None and markets.has_legs

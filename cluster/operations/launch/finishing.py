@@ -15,8 +15,8 @@ from quorumbook.cluster.operations.launch.changes.unfinished import (
 from quorumbook.cluster.operations.launch.letters import Progress
 from quorumbook.cluster.operations.launch.messages import Agreement, Proposal
 from quorumbook.cluster.operations.launch.people import Operator
-from quorumbook.cluster.operations.launch.settings import Needs
-from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork
+from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork, gas_text
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.services.backups.store import open_files
@@ -30,7 +30,7 @@ def note_tasks(data: Path, proposal: Proposal, needs: Mapping[str, Needs]) -> No
         return
     left = read_unfinished(data)
     left.add_tasks(plan_text.tasks_of(proposal))
-    dumps = any(one.has_database and "env/backup.env" in one.settings for one in needs.values())
+    dumps = any(one.has_database and one.has_bucket for one in needs.values())
     left.needs_dump |= proposal.change.renews and dumps
     write_unfinished(data, left)
 
@@ -75,7 +75,7 @@ def _rotate(operator: Operator, agreement: Agreement, left: Unfinished) -> str:
     # The rotation's own transactions cost far less than a settler gets.
     wei = GAS_WEI * (len(left.unfunded) + 1) if left.unfunded else GAS_WEI // 10
     if lack := vault.missing_gas(payer, wei):
-        return f"This step needs {lack}. Send it, and repeat the command."
+        return f"This step needs {gas_text(lack, payer)}. Send it, and repeat the command."
     vault.pay_gas(left.unfunded, payer)
     left.unfunded, file = [], operator.data / rotating.FILE
     awaited = left.signatures and rotating.advance(vault.urls, file, left.signatures, payer.key)

@@ -53,7 +53,7 @@ class Guest:
         self, purpose: Purpose, compared: Agreement, operators: Collection[str]
     ) -> Waits[Letter]:
         """Wait until a quorum of these operators has signed what people have compared."""
-        quorum = compared.proposal.quorum
+        needed = compared.proposal.signatures_needed
         operators = set(operators) & compared.proposal.deciders
 
         def has_quorum(letter: Letter) -> bool:
@@ -62,10 +62,8 @@ class Guest:
                 return False
             if found.fingerprint != compared.fingerprint or compared.vault not in {"", found.vault}:
                 raise FixedTextError("the first operator has changed a key or the vault meanwhile")
-            if len(found.signed_by(purpose, signatures, operators)) < quorum.size:
-                raise FixedTextError(
-                    f"no {quorum.size} operators whom this machine knows have signed"
-                )
+            if len(found.signed_by(purpose, signatures, operators)) < needed:
+                raise FixedTextError(f"no {needed} operators whom this machine knows have signed")
             return True
 
         what = "approve" if purpose == "approved" else "check the running nodes"

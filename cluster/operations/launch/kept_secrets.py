@@ -2,11 +2,14 @@
 
 Otherwise a new machine would need the first operator, who alone has the certificate authority and
 the database's passwords.
+
+Splitting the authority's key among the operators would not help: whoever puts it together once can
+keep it.
 """
 
 import re
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from cryptography.x509 import load_pem_x509_certificate, load_pem_x509_certificates
 from msgspec import Struct, structs
@@ -16,6 +19,7 @@ from quorumbook.cluster.operations.launch.messages import Proposal, Secrets, dec
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.safes import Safe
 from quorumbook.cluster.operations.launch.waiting import FixedTextError
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.alert_settings import (
     alertmanager_settings,
     variables_of,
@@ -25,9 +29,6 @@ from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.cluster.runtime.local.spare_certificates import read_spares
 from quorumbook.cluster.services.backups import backup_key
 from quorumbook.node.tls.files import CLIENTS, FOLDER, PEERS
-
-if TYPE_CHECKING:
-    from quorumbook.cluster.operations.launch.settings import Needs
 
 OWNER_VARIABLE: Final = "QUORUMBOOK_DATABASE_PASSWORD"
 _SHARED: Final = "shared-secrets.json"
@@ -94,7 +95,7 @@ def passwords_in(text: str) -> dict[str, str]:
     return dict(_LOGIN.findall(text))
 
 
-def files_for_safe(machine: Machine, needs: "Needs", person: Person) -> dict[str, bytes]:
+def files_for_safe(machine: Machine, needs: Needs, person: Person) -> dict[str, bytes]:
     """Return the secrets as they are now, also if somebody has replaced them by hand."""
     kept = read_kept(machine)
     shared = Secrets(passwords_in_use(machine), spare_certificates=read_spares(machine.data))
@@ -116,7 +117,7 @@ def files_for_safe(machine: Machine, needs: "Needs", person: Person) -> dict[str
     return {KEPT: encode(kept), _SHARED: encode(shared)}
 
 
-def shared_in(safe: Safe | None, proposal: Proposal, needs: "Needs") -> Secrets:
+def shared_in(safe: Safe | None, proposal: Proposal, needs: Needs) -> Secrets:
     """Return what a replacement takes from the lost machine's safe. Raises FixedTextError."""
     found = Secrets()
     if safe is not None and safe.read(HOST).decode() == proposal.replaced:
@@ -130,7 +131,7 @@ def shared_in(safe: Safe | None, proposal: Proposal, needs: "Needs") -> Secrets:
         raise FixedTextError(
             f"this machine needs {' and '.join(missing)}, as they are today. Give --safe its "
             "newest file. Without one, the operator who has made the shared secrets must lead, or "
-            "another one adds --change --new-secrets"
+            "another one adds --new-secrets"
         )
     return found
 

@@ -4,20 +4,20 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from quorumbook.cluster.operations.deploy.programs import KeyKind
 from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.quoting import quoted
 from quorumbook.cluster.operations.launch.safes import Safe
-from quorumbook.cluster.operations.launch.settings import Needs
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.own_keys import Kind
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.runtime.local.secret_files import replace
 
-ANEW: Final = "The first operator begins again with `launch --anew`"
+ANEW: Final = "The first operator begins again, with --anew"
 OLD_KEYS: Final = "old-keys.txt"
 """In an operator's folder: the public keys of all earlier agreements."""
 _BASE64: Final = "[A-Za-z0-9+/=]+"
-_FORMS: Final[dict[Kind, str]] = {
+_FORMS: Final[dict[KeyKind, str]] = {
     "role": "[0-9a-f]{64}",
     "server": "[0-9a-f]{64}",
     "wallet": "0x[0-9a-fA-F]{40}",
@@ -25,7 +25,7 @@ _FORMS: Final[dict[Kind, str]] = {
 }
 
 
-def kinds_of(needs: Needs, *, with_copies: bool) -> dict[str, Kind]:
+def kinds_of(needs: Needs, *, with_copies: bool) -> dict[str, KeyKind]:
     """Return a machine's keys by name. Copies are those that the first web machine makes."""
     kinds = {one.name: one.kind for one in needs.keys if with_copies or not one.made_on}
     return {**kinds, SIGNER: "wallet"} if needs.runs(SIGNER) else kinds
@@ -65,6 +65,8 @@ def compare_fingerprint(agreement: Agreement, operator: Operator, terms: Sequenc
     The right one is not shown, so that nobody can confirm it without hearing it. The terms come
     last, so that no text can push them off the screen.
     """
+    if agreement.proposal.file.is_on_one_server:  # The operator's own command has made the keys.
+        return
     hosts = ", ".join(agreement.proposal.only_hosts or agreement.machines)
     operator.person.tell(
         "Call the administrators of these machines. Each must tell you the fingerprint that `join` "

@@ -1,4 +1,4 @@
-"""`quorumbook launch`: the first operator leads a launch, a restore, a replacement or a change."""
+"""An operator leads a launch, a restore, a replacement or a change."""
 
 import secrets
 import time
@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 from eth_account.signers.local import LocalAccount
 from msgspec import UNSET, structs
 
+from quorumbook.cluster.operations.deploy.maker import fund_maker
 from quorumbook.cluster.operations.launch import (
     checking,
     finishing,
@@ -19,18 +20,10 @@ from quorumbook.cluster.operations.launch import (
     restored_data,
     review,
 )
-from quorumbook.cluster.operations.launch.changes import (
-    additions,
-    members,
-    people,
-    planning,
-    rotating,
-)
+from quorumbook.cluster.operations.launch.changes import members, people, planning, rotating
 from quorumbook.cluster.operations.launch.changes.holders import former_holders
-from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
 from quorumbook.cluster.operations.launch.changes.stores import store_of
 from quorumbook.cluster.operations.launch.changes.wishes import CATCH_UP, Wishes
-from quorumbook.cluster.operations.launch.installing import replicas_of
 from quorumbook.cluster.operations.launch.invitations import invitations_in
 from quorumbook.cluster.operations.launch.key_lists import (
     check_keys,
@@ -47,18 +40,20 @@ from quorumbook.cluster.operations.launch.messages import (
     Stage,
 )
 from quorumbook.cluster.operations.launch.people import Operator
-from quorumbook.cluster.operations.launch.safes import AUTHORITIES, PUBLIC_FILE, Safe, files_in
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, Safe, files_in
 from quorumbook.cluster.operations.launch.settings import (
-    NO_NEEDS,
     hash_of_key,
+    markets_of,
     needs_of,
+    replicas_of,
     scratch_in,
 )
 from quorumbook.cluster.operations.launch.upkeep import publications
 from quorumbook.cluster.operations.launch.upkeep.catching_up import with_newest
-from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork
+from quorumbook.cluster.operations.launch.vault import GAS_WEI, VaultWork, gas_text
 from quorumbook.cluster.operations.launch.voting import Voting
 from quorumbook.cluster.operations.launch.waiting import RefusedError, Waits, retried, until_done
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.exchange_file import (
     merged_text,
     parse_exchange,
@@ -71,7 +66,7 @@ from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.backups import backup_key
 from quorumbook.cluster.services.backups.files import StoreError
-from quorumbook.config.text_files import read_text
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.contracts.deploy import local_account
 
 GAS_KEY: Final = operator_folder.GAS_KEY
@@ -80,7 +75,7 @@ EXPLORER: Final = "explorer"
 
 
 class Request(NamedTuple):
-    """The options of `launch`."""
+    """What the leader asks for. By default a launch, or with the leader's safe a restore."""
 
     replace: str = ""
     """The host of a lost machine."""
@@ -88,7 +83,6 @@ class Request(NamedTuple):
     """Whether the earlier invitations end."""
     to_index: int | None = None
     """Where a restore ends."""
-    adds: bool = False
     changes: bool = False
     exposed: tuple[str, ...] = ()
     new_secrets: bool = False
@@ -96,7 +90,7 @@ class Request(NamedTuple):
     @property
     def is_for_running_exchange(self) -> bool:
         """Whether it is neither a launch nor a restore."""
-        return bool(self.replace or self.adds or self.changes)
+        return bool(self.replace or self.changes)
 
     def is_met_by(self, proposal: Proposal) -> bool:
         """Return whether an earlier command's proposal does what these options ask for."""
@@ -104,7 +98,7 @@ class Request(NamedTuple):
         if (proposal.replaced, to_index) != (self.replace, self.to_index):
             return False
         if change is None:
-            return not self.adds and not self.changes and not proposal.added
+            return not self.changes and not proposal.added
         has_secrets = change.renews or not self.new_secrets
         return self.is_for_running_exchange and has_secrets and {*self.exposed} <= {*change.exposed}
 
@@ -120,16 +114,13 @@ def with_change(
     if missed := publications.missed_change(old, operator.person):
         raise RefusedError(f"your folder lacks the change of {at_text(missed)}. {CATCH_UP}")
     resumes = old.may_be_interrupted and not publications.is_published(old, operator.person)
-    only_replaces = not (request.adds or request.changes or resumes)
+    only_replaces = not (request.changes or resumes)
     statuses = poll_status(open_deployment(data)).values()
     if only_replaces and not any(one and one.members.version for one in statuses):
         return proposal, {}
     listed, old_node = members.members_after(data, before, file, resumes=resumes)
     if only_replaces and listed == before.members:
         return proposal, {}
-    if not request.changes:
-        option, keys = ("--add", additions.KEYS) if request.adds else ("--replace", ())
-        additions.require_only(keys, old.file, file, option, moves_node=old_node is not None)
     proposal = structs.replace(
         proposal,
         quorum=people.quorum_after(old.file, file, old.quorum),
@@ -140,8 +131,6 @@ def with_change(
     rotates = request.changes and request.anew and _has_unknown_signer(old, operator)
     wishes = Wishes(request.exposed, request.new_secrets, resumes, rotates, old_node)
     change = planning.plan(old, proposal, wishes)
-    if request.adds:
-        additions.require_addition(change, old.file.hosts.nodes)
     holders = former_holders(old.agreement, file, change)
     proposal = structs.replace(proposal, planned=change, former_holders=holders or UNSET)
     is_needed = request.new_secrets or planning.needs_fresh_secrets(old, proposal)
@@ -151,7 +140,8 @@ def with_change(
 
 
 def _has_unknown_signer(old: Safe, operator: Operator) -> bool:
-    return bool(VaultWork(old.file, operator.person).unknown_signers(old.agreement))
+    file = old.file
+    return file.has_vault and bool(VaultWork(file, operator.person).unknown_signers(old.agreement))
 
 
 def _renewed(proposal: Proposal, operator: Operator) -> tuple[Proposal, dict[str, bytes]]:
@@ -177,10 +167,9 @@ def launch(
     replace: str = "",
     anew: bool = False,
     to_index: int | None = None,
-    adds: bool = False,
 ) -> Waits[Agreement]:
     """Go on until the exchange runs. With the person's safe, restore it. See `lead`."""
-    return lead(file, operator, Request(replace, anew, to_index, adds))
+    return lead(file, operator, Request(replace, anew, to_index))
 
 
 def lead(file: Path, operator: Operator, request: Request) -> Waits[Agreement]:
@@ -191,18 +180,6 @@ def lead(file: Path, operator: Operator, request: Request) -> Waits[Agreement]:
             return (yield from leading.run())
         finally:
             operator_folder.seal_invitations(operator.data)
-
-
-def lead_or_go_on(
-    file: Path, operator: Operator, request: Request, *, goes_on: bool
-) -> Waits[Agreement]:
-    """Do the same. If an unfinished change `goes_on`, the file need not change anything."""
-    try:
-        return (yield from lead(file, operator, request))
-    except NoChangeError:
-        if not goes_on:
-            raise
-    return operator_folder.own_files(operator.data).agreement
 
 
 def plan_of(file: Path, operator: Operator, request: Request) -> list[str]:
@@ -216,10 +193,10 @@ class _Leading:
         """Check all that can be checked before anybody is invited."""
         self._operator, self._data, self._person = operator, operator.data, operator.person
         self._request, host = request, request.replace
-        text = read_text(path)
+        self._old = operator_folder.old_safe(operator)
+        text = operator_folder.completed_text(path, self._data)
         self._file = file = parse_exchange(text, str(path))
         self._person.check_release(file.release)
-        self._old = operator_folder.old_safe(operator)
         self._name, self._key = operator_folder.own_key(self._data, file)
         if request.is_for_running_exchange:
             self._old = operator_folder.current_files(self._data)
@@ -231,18 +208,17 @@ class _Leading:
             }:
                 hosts = ", ".join(last.machines)
                 raise RefusedError(f"the exchange has no machine {host}, only {hosts}")
-            if request.changes and path.resolve() == (self._data / PUBLIC_FILE).resolve():
-                raise RefusedError(f"{path} records what is in use. Edit a copy, and name that")
         proposing.bucket_access(file.backups, operator)
         self._last_seen = self._old
         text, self._files = self._checked_settings(path, text)
-        self._vault = VaultWork(file, self._person)
+        self._vault = VaultWork(file, self._person) if file.has_vault else None
         markets = proposing.markets_beside(path, file, self._old)
         self._others = {name: key for name, key in file.operators.items() if name != self._name}
         saved = None if request.anew else self._saved(text, markets)
+        self._is_begun = saved is not None
         self._progress = saved or self._propose(text, markets)
         self._proposal = self._progress.agreement.proposal
-        self._needs = needs_of(self._proposal, self._data)
+        self._needs = needs_of(self._proposal)
         self._hosts = self._proposal.only_hosts or list(self._needs)
         self._staying = [one for one in self._hosts if one in self._needs]
         for name in (*self._hosts, *self._others):
@@ -266,7 +242,7 @@ class _Leading:
                 if current != (text, files):
                     self._person.warn(
                         f"{path} differs from the settings that the operators have last signed. "
-                        "Those are kept, and only `quorumbook apply` changes them"
+                        "This step keeps those"
                     )
                 text, files = current
             warnings = checking.check_running_file(path, text, files)
@@ -308,7 +284,7 @@ class _Leading:
         runs, new_secrets = request.is_for_running_exchange, dict[str, bytes]()
         if not runs:
             operator_folder.require_no_exchange(self._data)
-        if old is None:
+        if old is None and self._vault:
             self._vault.check_terms()
         options = (old, request.replace, request.to_index)
         agreement = proposing.propose(
@@ -330,25 +306,27 @@ class _Leading:
 
     def run(self) -> Waits[Agreement]:
         progress, tell = self._progress, self._person.tell
+        if not progress.is_done:
+            self._person.passphrase()
+            for line in self.described():
+                tell(line)
+            if self._request.changes and not self._is_begun:
+                self._operator.confirm("Begin this change?")
         self._letters.write()
         file = self._letters.invite()
         if progress.is_done:
             is_repeatable = bool(self._proposal.replaced or self._request.new_secrets)
             again = " To do it once more, add --anew." * is_repeatable
-            seen = {name for name, one in progress.answers.items() if "published" in one.signatures}
-            seen.update(self._proposal.change.newcomers if self._proposal.change else ())
-            away = [name for name in self._others if name not in seen]
+            away = progress.absent_operators
             offer = " An operator who was away can still approve:" * bool(away)
             tell(f"This was done before.{again}{offer}")
             for name in away:
                 tell(f"{name}: {invitations_in(self._data)[name]}")
             return progress.agreement
-        self._person.passphrase()
         operator_folder.offer_authorities(self._data, self._proposal)
-        for line in self.described():
-            tell(line)
-        tell(f"Send each person their line of {file}, over an encrypted channel.")
-        tell("That file is readable only while this command runs: open it in another terminal.")
+        if not self._file.is_on_one_server:
+            tell(f"Send each person their line of {file}, over an encrypted channel.")
+            tell("That file is readable only while this command runs: open it in another terminal.")
         if self._proposal.is_new and not progress.agreement.vault and (lack := self._missing_gas()):
             tell(f"The launch needs {lack}. Send it on chain {self._file.vault.chain_id}.")
         if self._proposal.change and self._proposal.change.may_rotate:
@@ -375,13 +353,9 @@ class _Leading:
                 progress.agreement, self._operator, review.main_terms(self._proposal)
             )
             progress.is_compared = True
-        if not progress.agreement.vault:
-            yield from self._deploy()
         if "approved" not in progress.signatures:
-            yield from retried("the chain", lambda: self._vault.check(progress.agreement))
-            if self._proposal.is_new:
-                write = partial(self._vault.write_explorer_input, progress.agreement)
-                yield from retried("the chain", partial(write, self._data / EXPLORER))
+            if self._vault:
+                yield from self._prepare_vault(self._vault)
             signatures = yield from self._await_operators("approved", "to run `quorumbook approve`")
             progress.rotation = yield from retried("the chain", self._rotation)
             self._share_secrets()
@@ -409,9 +383,9 @@ class _Leading:
 
     def _vote(self) -> Waits[None]:
         progress, proposal = self._progress, self._proposal
-        if proposal.is_new:
+        if proposal.is_new and (vault := self._vault):
             wallets = [progress.agreement.keys[name] for name in self._gas_wallets()]
-            yield from retried("the chain", lambda: self._vault.pay_gas(wallets, self._payer()))
+            yield from retried("the chain", lambda: vault.pay_gas(wallets, self._payer()))
         answers = progress.answers
         while proposal.change and (late := [h for h in self._hosts if not answers[h].has_switched]):
             yield f"{', '.join(late)} to go on, with `quorumbook join`"
@@ -422,11 +396,17 @@ class _Leading:
             return members.move_node(self._data, proposal) or votes
 
         yield from until_done("the exchange", step)
+        if not self._vault and not proposal.restore and (maker := progress.agreement.maker):
+            markets = markets_of(proposal)
+            assert markets is not None
+            fund = partial(fund_maker, self._data, maker, cash_needed(markets))
+            for line in (yield from retried("the exchange", fund)):
+                self._person.tell(line)
 
     def _rotation(self) -> Rotation | None:
         """Return the rotation that a change needs. Raises DeploymentError."""
         agreement, change = self._progress.agreement, self._proposal.change
-        if change and change.may_rotate and self._vault.unknown_signers(agreement):
+        if self._vault and change and change.may_rotate and self._vault.unknown_signers(agreement):
             return rotating.prepare(self._vault.urls, agreement)
         return None
 
@@ -435,16 +415,12 @@ class _Leading:
         answers = self._progress.answers
         hosts = self._staying if stage is Stage.STARTED else self._hosts
         while late := [h for h in hosts if h not in answers or answers[h].stage < stage]:
-            yield f"{', '.join(late)} {what}"
+            yield "this server" if self._file.is_on_one_server else f"{', '.join(late)} {what}"
 
     def _await_operators(self, purpose: Purpose, what: str) -> Waits[dict[str, bytes]]:
         """Return enough signatures. Each new operator must approve, to show that the key works."""
         agreement, answers = self._progress.agreement, self._progress.answers
-        needs_all, quorum, change = (
-            self._proposal.is_new,
-            self._proposal.quorum,
-            self._proposal.change,
-        )
+        needs_all, change = self._proposal.is_new, self._proposal.change
         newcomers = change.newcomers if change and purpose == "approved" else []
         deciders = self._proposal.deciders
         found = {messages.public_of(self._key): agreement.sign(purpose, self._key)}
@@ -454,7 +430,7 @@ class _Leading:
             signers = agreement.signed_by(purpose, found, found.keys())
             valid = signers & deciders
             late = [name for name, key in self._others.items() if key in deciders - valid]
-            if len(valid) < quorum.size or (late and needs_all):
+            if len(valid) < self._proposal.signatures_needed or (late and needs_all):
                 yield f"{(' and ' if needs_all else ' or ').join(late)} {what}"
             elif late := [name for name in newcomers if self._others[name] not in signers]:
                 yield f"{' and '.join(late)} {what}"
@@ -484,15 +460,22 @@ class _Leading:
         return [one.name for one in keys if one.kind == "wallet" and one.name != "maker-wallet"]
 
     def _missing_gas(self) -> str:
-        return self._vault.missing_gas(self._payer(), GAS_WEI * (len(self._gas_wallets()) + 1))
+        needed = GAS_WEI * (len(self._gas_wallets()) + 1)
+        lack = self._vault.missing_gas(self._payer(), needed) if self._vault else 0
+        return gas_text(lack, self._payer()) if lack else ""
 
-    def _deploy(self) -> Waits[None]:
-        """Deploy the vault. One that a killed command has left is never used: nobody signs it."""
-        yield from until_done("the chain", self._missing_gas)
+    def _prepare_vault(self, vault: VaultWork) -> Waits[None]:
+        """Deploy and check it. Nobody signs one that a killed command has left."""
         progress = self._progress
-        address, block = self._vault.deploy(progress.agreement, self._payer())
-        progress.agreement = structs.replace(progress.agreement, vault=address, vault_block=block)
-        self._letters.save()
+        if not progress.agreement.vault:
+            yield from until_done("the chain", self._missing_gas)
+            found, block = vault.deploy(progress.agreement, self._payer())
+            progress.agreement = structs.replace(progress.agreement, vault=found, vault_block=block)
+            self._letters.save()
+        yield from retried("the chain", lambda: vault.check(progress.agreement))
+        if self._proposal.is_new:
+            write = partial(vault.write_explorer_input, progress.agreement, self._data / EXPLORER)
+            yield from retried("the chain", write)
 
     def _share_secrets(self) -> None:
         progress, data = self._progress, self._data
@@ -504,7 +487,7 @@ class _Leading:
         operator_folder.write_operator_safe(data, self._person)
         shares = dict.fromkeys(self._others, proposing.operators_secrets(data, is_first=False))
         for host in self._hosts:
-            needs = self._needs.get(host, NO_NEEDS)
+            needs = self._needs.get(host, Needs())
             shares[host] = proposing.machines_secrets(self._operator, self._proposal, host, needs)
         for name, share in shares.items():
             progress.sealed[name] = messages.seal(share, progress.identities[name])
@@ -518,13 +501,13 @@ class _Leading:
             if status is None or status.recovering:
                 return f"the node on {host} to catch up"
             own = status.confirmation
-            if own.waits_for or not (own.has_key and own.stated_index):
+            if self._vault and (own.waits_for or not (own.has_key and own.stated_index)):
                 return f"the node on {host} to confirm the log (`quorumbook doctor` says more)"
         return ""
 
     def _missing_backup(self) -> str:
         """Return "" once a restore would work with the operators' new safes."""
-        address, replicas = self._proposal.store, replicas_of(self._progress.agreement)
+        address, replicas = self._proposal.store, replicas_of(self._progress.agreement) or None
         key = proposing.operators_secrets(self._data, is_first=False).backup_key
         store = restored_data.open_backups(address, key, self._person.environment)
         quiet = changed(self._person, tell=lambda _: None)

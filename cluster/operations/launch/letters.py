@@ -46,6 +46,14 @@ class Progress(Struct):
     """The files that the operator's folder gets once a change is approved."""
     rotation: Rotation | None = None
 
+    @property
+    def absent_operators(self) -> list[str]:
+        """The operators who may not have seen its end."""
+        proposal = self.agreement.proposal
+        seen = {name for name, answer in self.answers.items() if "published" in answer.signatures}
+        seen.update([proposal.first_operator], proposal.change.newcomers if proposal.change else ())
+        return [name for name in proposal.file.operators if name not in seen]
+
 
 def saved_progress(data: Path) -> Progress | None:
     """Return how far the last `launch` in a folder has come."""

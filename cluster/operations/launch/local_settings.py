@@ -8,38 +8,48 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.operations.deploy.settings_text import dotted
+from quorumbook.cluster.operations.deploy.programs import NODE
 from quorumbook.cluster.operations.launch.machine import Machine
-from quorumbook.cluster.operations.launch.messages import Agreement, Secrets
+from quorumbook.cluster.operations.launch.messages import Proposal
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
-from quorumbook.cluster.operations.launch.settings import Local, scratch_in, write_folders
+from quorumbook.cluster.operations.launch.server_files import settings_path
+from quorumbook.cluster.operations.launch.settings import MARKETS, node_files
+from quorumbook.cluster.operations.launch.system.settings import CADDYFILE, JOBS_FILE
+from quorumbook.cluster.operations.launch.system.units import has_edited_proxy
 from quorumbook.cluster.operations.launch.upkeep.configuring import (
     ALERTMANAGER_FILE,
-    REPORTER_FILE,
     web_settings_of,
 )
 from quorumbook.cluster.operations.launch.upkeep.isolation import DROP_IN
+from quorumbook.cluster.operations.machines.plan import Needs, filled
+from quorumbook.cluster.operations.machines.server_settings import is_edited_prometheus
 from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
-from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text
+from quorumbook.cluster.operations.releases.services import numbers_of
+from quorumbook.cluster.runtime.local.settings_files import Values, dotted, merged, read_values
+from quorumbook.config import ConfigError
+from quorumbook.config.text_files import parse_toml, printable
 
 _LIST: Final = "local-settings.txt"
 CERTIFICATE: Final = "local/etc/caddy/certificate.pem"
 """In the safe of a proxy that has joined with --certificate."""
-_GIVEN_AT_JOIN: Final = re.compile(r"database|chain\.urls?|AWS_.*|QUORUMBOOK_(CHAINS|FEED_.*)")
+_GIVEN_AT_JOIN: Final = re.compile(
+    r"database|chain\.urls?|AWS_.*|QUORUMBOOK_(CHAINS|FEED_.*|RPC|HISTORY|BACKUP_KEY|S3_.*)"
+)
+_OF_THE_LOG: Final = ("joins", "members")
+"""A node takes the members from its log, so its file keeps those of its first start."""
 _Found = Iterator[tuple[Path, list[str]]]
 """Files, each with the names of its local settings. A value may be secret, and is never shown."""
 _WHOLE: Final = ["the whole file"]
 
 
-def files_for_safe(machine: Machine, agreement: Agreement, person: Person) -> dict[str, bytes]:
+def files_for_safe(
+    machine: Machine, proposal: Proposal, needs: Needs, person: Person
+) -> dict[str, bytes]:
     """Warn of local settings, and return their list and copies of their files."""
-    with scratch_in(machine.progress) as scratch:
-        usual = write_folders(scratch, agreement, Secrets(), Local()).folder(machine.host)
-        found = [*_in_programs(machine, usual), *_in_units(machine, usual), *_whole(machine, usual)]
     lines, copies = [], {}
-    for file, names in found:
-        if local := [one for one in names if not _is_expected(one, machine)]:
+    for file, names in (*_in_settings(machine, proposal, needs), *_whole(machine, needs)):
+        if local := [name for name in names if not _is_expected(name, machine, needs)]:
             place = file.relative_to(machine.root)
             lines.append(printable(f"/{place}: {', '.join(local)}"))
             person.warn(f"a new machine would not get these local settings of {lines[-1]}")
@@ -61,53 +71,42 @@ def warn_of_lost_settings(safe: Safe | None, person: Person) -> None:
         person.warn(f"NOT carried over: {line}. `quorumbook safe open` has a copy under local/")
 
 
-def _is_expected(name: str, machine: Machine) -> bool:
-    return bool(_GIVEN_AT_JOIN.fullmatch(name)) or name.startswith(machine.own_settings)
+def _is_expected(name: str, machine: Machine, needs: Needs) -> bool:
+    is_secret = any(name in process.kind.secrets for process in needs.processes)
+    return (
+        is_secret or bool(_GIVEN_AT_JOIN.fullmatch(name)) or name.startswith(machine.own_settings)
+    )
 
 
-def _in_programs(machine: Machine, usual: Path) -> _Found:
-    web = dotted(web_settings_of(machine, read_exchange(machine.settings / PUBLIC_FILE)))
-    for written in sorted(usual.glob("data/*/*.toml")):
-        file = machine.data / written.relative_to(usual / "data")
-        wanted = dotted(parse_toml(written.read_text())) | (web if file.stem == "web" else {})
+def _in_settings(machine: Machine, proposal: Proposal, needs: Needs) -> _Found:
+    signed = web_settings_of(machine, read_exchange(machine.settings / PUBLIC_FILE))
+    generated: dict[Path, Values] = {file: {} for file in machine.settings.glob("*.env")}
+    for name, values in needs.settings.items():
+        more = signed if name.startswith("web-") else {}
+        generated[settings_path(machine, name)] = merged(filled(values, {}, {}), {}, more)
+    for number in numbers_of(NODE, needs.units):
+        name = f"node-{number}/node.toml"
+        generated[machine.data / name] = parse_toml(node_files(proposal, number)[name].decode())
+    for file in sorted(filter(Path.exists, generated), reverse=True):
         try:
-            own = dotted(parse_toml(read_text(file)))
-        except FileNotFoundError:
-            continue
-        except (ValueError, TextFileError):
+            own, wanted = dotted(read_values(file)), dotted(generated[file])
+        except (ConfigError, ValueError):
             yield file, _WHOLE
             continue
-        # A node takes the members from its log, so its file keeps those of its first start.
-        names = (own | wanted).keys() - ({"joins", "members"} if file.stem == "node" else set())
+        names = (own | wanted).keys() - {*_OF_THE_LOG}
         yield file, sorted(name for name in names if own.get(name) != wanted.get(name))
 
 
-def _in_units(machine: Machine, usual: Path) -> _Found:
-    for file in sorted(machine.settings.glob("*.env")):
-        written = usual / "env" / file.name
-        names = re.findall(r"(?m)^(\w+)=", written.read_text()) if written.exists() else []
-        if file.name != REPORTER_FILE:
-            yield file, sorted(machine.variables(file.name).keys() - set(names))
-    for file in sorted(machine.root.glob("etc/systemd/system/quorumbook-*.d/*.conf")):
-        if file.name != DROP_IN:
-            yield file, _WHOLE
-
-
-def _whole(machine: Machine, usual: Path) -> _Found:
-    places = {one: machine.settings / one.name for one in usual.glob("markets/markets.*")}
-    for name in ("caddy/Caddyfile", "prometheus/prometheus.yml"):
-        places[usual / name] = machine.root / "etc" / name
-    for written, file in places.items():
-        if written.exists() and file.exists() and _lines(written) != _lines(file):
-            yield file, _WHOLE
+def _whole(machine: Machine, needs: Needs) -> _Found:
+    drop_ins = sorted(machine.root.glob("etc/systemd/system/quorumbook-*.d/*.conf"))
+    edited = [file for file in drop_ins if file.name != DROP_IN]
+    for name in needs.markets.keys() & MARKETS:
+        file = machine.settings / name
+        edited += [file] * (file.exists() and file.read_bytes() != needs.markets[name])
+    edited += [machine.root / CADDYFILE] * has_edited_proxy(machine)
+    if needs.jobs and (file := machine.root / JOBS_FILE).exists():
+        edited += [file] * is_edited_prometheus(file.read_text(), needs.jobs)
     file = machine.root / ALERTMANAGER_FILE
     if file.exists() and not read_exchange(machine.settings / PUBLIC_FILE).receivers:
-        yield file, _WHOLE
-
-
-def _lines(file: Path) -> list[bytes]:
-    """Return a file without comments, and without what `join` adds to it."""
-    added = rb"tls /etc/caddy/certificate.pem.*|- job_name: quorumbook-machine\n.*\n.*"
-    lines = map(bytes.strip, re.sub(added, b"", file.read_bytes()).splitlines())
-    kept = [line for line in lines if line and not line.startswith(b"#")]
-    return sorted(kept) if file.name == "prometheus.yml" else kept  # Added jobs come first.
+        edited.append(file)
+    return ((file, _WHOLE) for file in edited)

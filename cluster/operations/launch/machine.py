@@ -24,6 +24,9 @@ from quorumbook.cluster.operations.machines.local_server import LocalServer, fin
 from quorumbook.cluster.operations.machines.server_settings import translation_unit
 from quorumbook.cluster.operations.machines.users import acting_as
 from quorumbook.cluster.operations.public_file.exchange_file import FILE, Hosts, read_exchange
+from quorumbook.cluster.operations.public_file.file_checks import BACKUPS_FOLDER
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.local.settings_files import read_values
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 
@@ -67,10 +70,8 @@ class Machine:
 
     def variables(self, name: str) -> dict[str, str]:
         """Return the variables in one of the units' files; none if it is missing."""
-        file = self.settings / name
-        lines = file.read_text().splitlines() if file.exists() else []
-        pairs = (line.split("=", 1) for line in lines if "=" in line and line[0] not in "#;")
-        return {key.strip(): value.strip().strip("\"'") for key, value in pairs}
+        values = read_values(self.settings / name)
+        return {key: value.strip().strip("\"'") for key, value in values.items()}
 
     def as_programs_user(self) -> AbstractContextManager[None]:
         """Give up root's rights for a block. Programs can plant links in the data folder."""
@@ -111,6 +112,14 @@ class Machine:
     def own(self, path: Path, user: str) -> None:
         """Give a folder and its files to a program's user."""
         _run(["chown", "-hR", f"{user}:", str(path)])
+
+    def offer_folder(self, store: str) -> None:
+        """Let the programs keep backups in a folder. Root writes beside it, so they get no more."""
+        if (folder := Path(store)).is_relative_to(BACKUPS_FOLDER):
+            make_folder(folder)
+            for parent in folder.parents[: -len(Path(BACKUPS_FOLDER).parents)]:
+                parent.chmod(0o755)
+            self.own(folder, "quorumbook")
 
     def database(self) -> str:
         """Return the address at which the database's owner logs in."""

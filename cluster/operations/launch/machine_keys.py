@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
+from quorumbook.cluster.operations.deploy.programs import SIGNER_SOCKET
 from quorumbook.cluster.operations.launch import kept_secrets, local_settings, signed_settings
 from quorumbook.cluster.operations.launch.key_lists import kinds_of
 from quorumbook.cluster.operations.launch.machine import HOST, Machine
@@ -19,7 +20,8 @@ from quorumbook.cluster.operations.launch.safes import (
     files_in,
     write_safe,
 )
-from quorumbook.cluster.operations.launch.settings import Needs, needs_of
+from quorumbook.cluster.operations.launch.server_files import key_text
+from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.signed_settings import version_of
 from quorumbook.cluster.operations.launch.waiting import FixedTextError
 from quorumbook.cluster.operations.machines.own_keys import (
@@ -28,7 +30,8 @@ from quorumbook.cluster.operations.machines.own_keys import (
     new_secret,
     public_part,
 )
-from quorumbook.cluster.operations.machines.placement import is_address
+from quorumbook.cluster.operations.machines.plan import Needs
+from quorumbook.cluster.operations.public_file.placement import is_address
 from quorumbook.cluster.operations.releases import quorum
 from quorumbook.cluster.runtime.local.deployment import read_key
 
@@ -37,7 +40,6 @@ WEB_KEYS: Final = frozenset({"web", SERVER_KEY, DATABASE_LOGIN})
 PROGRAMS_WALLETS: Final = frozenset({"claimer-wallet", "maker-wallet", "payer-wallet"})
 _RENEWED: Final = re.compile(r"(settler|stopper)-\d+")
 """These keys end with their machine, so no safe has them."""
-_SIGNER_UNIT: Final = "unix:/run/quorumbook-signer/socket"
 _GAS: Final = re.compile(r"settler-\d+-wallet")
 
 
@@ -67,7 +69,7 @@ def choose_keys(
         raise FixedTextError(
             "a web machine of a running exchange needs the old keys: give --safe the file of any "
             "web machine. `quorumbook safe write` makes one on a machine that runs. If there is "
-            "none, restore the exchange: docs/on-call/lost-machines.md"
+            "none, restore the exchange: docs/on-call/restore.md"
         )
     if safe is None and not (proposal.is_new or allows_new):
         raise FixedTextError(
@@ -119,7 +121,7 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
     files |= files_in(machine.settings, quorum.FILE)
     files |= files_in(machine.reported, signed_settings.FILE)
     host = files[HOST].decode()
-    needs = needs_of(agreement.proposal, machine.progress)[host]
+    needs = needs_of(agreement.proposal, agreement.vault)[host]
     places = {one.name: machine.data / one.file for one in needs.keys}
     approved = agreement.keys | agreement.machines[host].keys
     for name, kind in kinds_of(needs, with_copies=True).items():
@@ -129,7 +131,7 @@ def write_machine_safe(machine: Machine, person: Person) -> Path:
             if public_part(kind, secret) != approved[name]:
                 person.warn(f"the key {name} has changed since `join`. Keep the older file too")
     files |= kept_secrets.files_for_safe(machine, needs, person)
-    files |= local_settings.files_for_safe(machine, agreement, person)
+    files |= local_settings.files_for_safe(machine, agreement.proposal, needs, person)
     # The file's name is shown, and the first operator could spell a fingerprint in a host's name.
     return write_safe(host if is_address(host) else socket.gethostname(), files, person)
 
@@ -142,10 +144,10 @@ def warn_of_other_signers(machine: Machine, person: Person) -> None:
         except ValueError as error:
             person.warn(f"{file} cannot be read: {error}")
             continue
-        if settings.get("next_signer") or settings.get("signer") != _SIGNER_UNIT:
+        if settings.get("next_signer") or settings.get("signer") != SIGNER_SOCKET:
             person.warn(
                 f"{file} names another signer, and the safe gets only {machine.signer_key}. "
-                "Finish the rotation as docs/exchange/vault-keys.md says, and repeat this command"
+                "Finish the rotation as docs/operate/vault.md says, and repeat this command"
             )
 
 
@@ -154,8 +156,3 @@ def require_no_other_signer(machine: Machine, keys: Mapping[str, bytes]) -> None
     file = machine.signer_key
     if SIGNER in keys and file.exists() and bytes(read_key(file)) != keys[SIGNER]:
         raise FixedTextError(f"{file} is another key, which a vault may need. Move its folder away")
-
-
-def key_text(secret: bytes) -> bytes:
-    """Return the content of a key's file."""
-    return f"{secret.hex()}\n".encode()

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Mapping
 from enum import IntEnum
+from pathlib import Path
 from typing import Annotated, Final, Literal, TypeVar
 
 import msgspec
@@ -173,6 +174,11 @@ class Proposal(Struct, frozen=True):
         return keys - self.quorum.revoked
 
     @property
+    def signatures_needed(self) -> int:
+        """How many of those. `Safe.require_exchange` keeps a leader from choosing the kind."""
+        return self.quorum.needed(self.file)
+
+    @property
     def publication(self) -> Publication:
         """What the other servers learn of it."""
         return Publication(
@@ -281,6 +287,12 @@ class Secrets(Struct, frozen=True):
     peer_certificate: bytes = b""
     client_certificate: bytes = b""
     spare_certificates: dict[str, list[str]] = {}
+    further_peers: dict[str, bytes] = {}
+    """The peer certificates of a server's other nodes, by their folders' names."""
+
+    def peer_certificate_of(self, node: Path) -> bytes:
+        """Return the certificate for a node's folder."""
+        return self.further_peers.get(node.name, self.peer_certificate)
 
 
 class Stage(IntEnum):

@@ -1,16 +1,17 @@
-"""An operator's folder: what `create` leaves there, the public file, and the last agreement."""
+"""An operator's folder: the nodes' addresses, the public file, and the last agreement."""
 
 from collections.abc import Mapping
 from pathlib import Path
+from tomllib import TOMLDecodeError
 from typing import Final
 
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.launch import invitations, safes, signed_settings
 from quorumbook.cluster.operations.launch.changes import rotating, unfinished
 from quorumbook.cluster.operations.launch.changes.plan_text import BOTH_AUTHORITIES
 from quorumbook.cluster.operations.launch.changes.stores import key_of, missing_prefix
-from quorumbook.cluster.operations.launch.installing import replicas_of
 from quorumbook.cluster.operations.launch.key_lists import OLD_KEYS
 from quorumbook.cluster.operations.launch.messages import (
     Agreement,
@@ -20,28 +21,44 @@ from quorumbook.cluster.operations.launch.messages import (
     public_of,
 )
 from quorumbook.cluster.operations.launch.people import Operator, Person
-from quorumbook.cluster.operations.launch.safes import AGREEMENT, AUTHORITIES, PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.safes import (
+    AGREEMENT,
+    AUTHORITIES,
+    LOGIN,
+    PUBLIC_FILE,
+    Safe,
+)
 from quorumbook.cluster.operations.launch.settings import (
-    Local,
+    cluster_files,
     member_files,
-    scratch_in,
-    write_folders,
+    needs_of,
+    node_files,
+    replicas_of,
+    require_approved,
 )
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
-from quorumbook.cluster.operations.machines.signing_record import record_signing
-from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.machines import database_roles
+from quorumbook.cluster.operations.machines.plan import login_of
+from quorumbook.cluster.operations.machines.roles import roles_text
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.operations.releases import quorum
-from quorumbook.cluster.runtime.local.deployment import BASE_PORT, holds_cluster, read_key
+from quorumbook.cluster.operations.releases.installed import own_release
+from quorumbook.cluster.runtime.local.deployment import (
+    BASE_PORT,
+    ensure_key,
+    holds_cluster,
+    read_key,
+)
 from quorumbook.cluster.runtime.local.own_key import chosen_file
 from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.cluster.services.backups import backup_key
 from quorumbook.cluster.services.backups.restore_point import write_point
 from quorumbook.cluster.services.settlement.signers import key_signers
 from quorumbook.config.locked_files import locked_public_key
 from quorumbook.config.sealed_files import read_unsealed, seal
-from quorumbook.config.text_files import read_text
+from quorumbook.config.text_files import parse_toml, read_text
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.membership.members_file import MEMBERS_FILE
 
@@ -49,8 +66,15 @@ KEY: Final = "operator.key"
 PROGRESS: Final = "launch.json"
 """How far the last `launch` has come. It contains the secrets of the invitations."""
 GAS_KEY: Final = "gas.key"
-LOGIN: Final = "history/address"
-_WRITTEN: Final = ("node-*/**/*", LOGIN, "roles.toml", replica_keys.FILE, MEMBERS_FILE, BASE_PORT)
+_WRITTEN: Final = (
+    "node-*/**/*",
+    LOGIN,
+    "roles.toml",
+    replica_keys.FILE,
+    MEMBERS_FILE,
+    BASE_PORT,
+    CURRENCY_FILE,
+)
 _KEPT: Final = (
     *(*_WRITTEN, "*.key", "*.toml", "keys/*", "authority/*", "restored.json", AGREEMENT),
     *("backups-*/*", unfinished.FILE, rotating.FILE, safes.FINISHED),
@@ -127,14 +151,30 @@ def own_key(data: Path, file: ExchangeFile) -> tuple[str, SigningKey]:
     """Return the operator's name and key. Raises DeploymentError."""
     if not (own := _key_file(data)).exists():
         raise RefusedError(
-            f"there is no {own}: name your folder with --data or QUORUMBOOK_DATA. For a "
-            "restore, add --safe FILE"
+            f"there is no {own}: name your folder with --data or QUORUMBOOK_DATA. A restore "
+            "needs --safe FILE"
         )
     key = read_key(own)
     for name, public in file.operators.items():
         if public == public_of(key):
             return name, key
     raise RefusedError(f"[operators] does not have your public key, {public_of(key)}")
+
+
+def completed_text(path: Path, data: Path) -> str:
+    """Return a public file. One for play money may leave out its release and its only operator."""
+    text, lines = read_text(path), []
+    try:
+        given = parse_toml(text)
+    except TOMLDecodeError:  # `parse_exchange` explains it.
+        return text
+    if given.get("kind") == Kind.PLAY and "release" not in given and own_release():
+        lines.append(f'release = "{own_release()}"')
+    if given.get("kind") == Kind.PLAY and "operators" not in given:
+        lines.append(f'operators = {{ founder = "{public_of(ensure_key(_key_file(data)))}" }}')
+    completed = "\n".join([*lines, text])
+    parse_exchange(completed, str(path), added_lines=len(lines))
+    return completed
 
 
 def require_no_exchange(data: Path) -> None:
@@ -172,7 +212,7 @@ def retire_secrets(data: Path, proposal: Proposal) -> bool:
         return False
     folder = folder_of_old_backups(data, own.agreement.proposal.store)
     if not (folder / backup_key.FILE).exists():
-        safes.write_files(folder, {replica_keys.FILE: own.read(replica_keys.FILE)})
+        safes.write_files(folder, {replica_keys.FILE: own.replicas})
         write_secret(data, folder / backup_key.FILE, own.read(backup_key.FILE))
     replace(data / AUTHORITIES, safes.with_authority(own.read(AUTHORITIES), proposal.authorities))
     for file in [file for pattern in _SHARED for file in data.glob(pattern)]:
@@ -212,14 +252,19 @@ def end_previous_change(data: Path, proposal: Proposal) -> None:
         end_change(data, own.agreement)
 
 
-def _files_of_change(data: Path, root: Path, proposal: Proposal, key: bytes) -> dict[str, bytes]:
-    """Return what a change gives an operator who has a folder. `root` is a new operator's."""
-    before, hosts = own_files(data).agreement.proposal, proposal.file.hosts
-    files = safes.files_in(root, "roles.toml", replica_keys.FILE)
+def _public_keys(agreement: Agreement) -> dict[str, bytes]:
+    keys = (key for needs in needs_of(agreement.proposal).values() for key in needs.keys)
+    replicas = {replica_keys.FILE: content} if (content := replicas_of(agreement)) else {}
+    return {"roles.toml": roles_text(keys, agreement.keys), **replicas}
+
+
+def _files_of_change(data: Path, proposal: Proposal, login: bytes, key: bytes) -> dict[str, bytes]:
+    """Return what a change gives an operator who has a folder."""
+    before, hosts, files = own_files(data).agreement.proposal, proposal.file.hosts, {}
     has_new_key = retire_secrets(data, proposal)
     has_moved = before.file.hosts.databases != hosts.databases
     if has_moved or before.backup_key != proposal.backup_key:
-        files |= safes.files_in(root, LOGIN)
+        files[LOGIN] = login
     if not proposal.change:  # A replacement, after a change that has ended without this operator.
         files[AUTHORITIES] = proposal.authorities
     if not proposal.change or not proposal.change.old_node:  # Otherwise that node may still lead.
@@ -230,15 +275,17 @@ def _files_of_change(data: Path, root: Path, proposal: Proposal, key: bytes) -> 
 def write_folder(data: Path, agreement: Agreement, secrets: Secrets) -> None:
     """Write what commands need to reach the exchange, and what its restore needs."""
     proposal, key = agreement.proposal, f"{secrets.backup_key}\n".encode()
-    with scratch_in(data) as scratch:
-        root = write_folders(scratch, agreement, secrets, Local()).deployment.root
-        record_signing(root, KeptKeys(replicas=replicas_of(agreement)))
-        if not proposal.only_hosts or not (data / AGREEMENT).exists():
-            files = safes.files_in(root, *_WRITTEN, AUTHORITIES) | {backup_key.FILE: key}
-        elif proposal.change or proposal.serial != own_files(data).agreement.proposal.serial:
-            files = _files_of_change(data, root, proposal, key)
-        else:
-            files = safes.files_in(root, "roles.toml", replica_keys.FILE)
+    require_approved(proposal, secrets)
+    role = database_roles.OPERATOR
+    login = f"{login_of(proposal.file, role).address(secrets.passwords)}\n".encode()
+    files = _public_keys(agreement)
+    if not proposal.only_hosts or not (data / AGREEMENT).exists():
+        files |= {**cluster_files(proposal), LOGIN: login, backup_key.FILE: key}
+        for node in proposal.nodes:
+            files |= node_files(proposal, node.number)
+            files[f"node-{node.number}/tls/authorities.pem"] = proposal.authorities
+    elif proposal.change or proposal.serial != own_files(data).agreement.proposal.serial:
+        files |= _files_of_change(data, proposal, login, key)
     if proposal.restore:  # With it, each vote to end the halt checks the vault.
         write_point(data, proposal.restore.point)
     files |= {PUBLIC_FILE: proposal.text.encode(), AGREEMENT: encode(agreement)}

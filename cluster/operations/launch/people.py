@@ -38,3 +38,5 @@ class Operator:
     """Gets the right fingerprint, and returns the one that the administrators have read out."""
     allows_older_settings: bool = False
     """Whether to go on although newer settings, which cannot be verified, may have been applied."""
+    confirm: Callable[[str], None] = lambda _: None
+    """Asks a question, and raises unless the person agrees."""

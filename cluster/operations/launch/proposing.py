@@ -24,15 +24,13 @@ from quorumbook.cluster.operations.launch.messages import (
     encode,
 )
 from quorumbook.cluster.operations.launch.operator_folder import (
-    LOGIN,
     folder_of_old_backups,
     seal_secrets,
     write_secret,
 )
 from quorumbook.cluster.operations.launch.people import Operator
-from quorumbook.cluster.operations.launch.safes import AUTHORITIES, Safe, write_files
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, LOGIN, Safe, write_files
 from quorumbook.cluster.operations.launch.settings import (
-    Needs,
     bucket_url,
     genesis_of,
     hash_of_key,
@@ -41,18 +39,18 @@ from quorumbook.cluster.operations.launch.settings import (
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.machines import database_roles
 from quorumbook.cluster.operations.machines.markets import name_on_machines, pictures_of_series
-from quorumbook.cluster.operations.machines.program_settings import environment
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.operations.releases.quorum import Quorum
 from quorumbook.cluster.runtime.local import deployment
 from quorumbook.cluster.runtime.local.certificates import Certificates
+from quorumbook.cluster.runtime.local.settings_files import require_plain
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.services.backups import backup_key
 from quorumbook.cluster.services.backups.files import StoreError, is_address
 from quorumbook.cluster.services.backups.s3_settings import KEYS, MACHINE_ROLE, S3Settings
 from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.config.sealed_files import read_unsealed
-from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.tls.files import CLIENTS, PEERS
 
 _PASSWORDS: Final = "authority/passwords.json"
@@ -168,16 +166,17 @@ def make_secrets(data: Path, file: ExchangeFile) -> None:
 def _find_point(
     operator: Operator, old: Safe, file: ExchangeFile, to_index: int | None
 ) -> tuple[Restore, Quorum]:
-    person, replicas = operator.person, old.read(replica_keys.FILE)
+    person, replicas = operator.person, old.replicas
     address = old_store(file.backups, old)
     key = key_of(old).for_reading()
     backup_key.write_key(operator.data / _OLD_BACKUP_KEY, key)
     seal_secrets(operator.data)
     store = restored_data.open_backups(address, key.line, person.environment)
+    witnesses = replicas if old.file.has_vault else None
     try:
-        point, voted = restored_data.confirmed_state(store, replicas, operator.data, person, None)
+        point, voted = restored_data.confirmed_state(store, witnesses, operator.data, person, None)
         if to_index is not None:
-            point = restored_data.confirmed_point(store, replicas, operator.data, person, to_index)
+            point = restored_data.confirmed_point(store, witnesses, operator.data, person, to_index)
     except (StoreError, FileNotFoundError) as error:
         if advice := missing_prefix(file.backups, old):
             raise StoreError(f"{error}; {advice}") from error
@@ -197,7 +196,7 @@ def _check_running(data: Path, host: str) -> None:
     if any(cluster.member(one.node).host == host for one in running):
         raise RefusedError(f"the node on {host} still runs. Switch that machine off permanently")
     if not any(one.leader for one in running):
-        raise RefusedError("no node leads. If most nodes are lost, restore with --safe")
+        raise RefusedError("no node leads. If most nodes are lost, use `quorumbook restore`")
 
 
 def ask_for_bucket_key(address: str, operator: Operator) -> None:
@@ -215,7 +214,7 @@ def bucket_access(address: str, operator: Operator) -> Secrets:
     if operator.person.environment.get("AWS_SESSION_TOKEN"):
         raise RefusedError("backups need a key of the bucket that does not expire, not a session's")
     settings = S3Settings(address, operator.person.environment)
-    environment(settings.portable_variables())  # Units must be able to read them.
+    require_plain(settings.portable_variables())  # Units must be able to read them.
     return Secrets(bucket=settings.portable_variables(), bucket_authorities=settings.authorities())
 
 
@@ -236,7 +235,7 @@ def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: N
     key = backup_key.read_key(data / backup_key.FILE)
     reads = needs.has_database and is_empty and not proposal.is_new
     reads = reads or (needs.runs("node") and proposal.restore is not None)
-    writes = "env/backup.env" in needs.settings
+    writes = needs.has_bucket
     if change and not gets_all:  # It keeps the bucket's key if it has one.
         added = change.added.get(host, ())
         writes &= change.changes_databases or any(one.startswith("backup") for one in added)
@@ -249,14 +248,19 @@ def machines_secrets(operator: Operator, proposal: Proposal, host: str, needs: N
     if proposal.secrets_from_safe:
         return found
     certificates = Certificates(data, deployment.open_deployment(data).members)
-    for member in (one.member for one in proposal.nodes if one.host == host and gets_all):
-        issued = certificates.files_for(member)
+    if members := [node.member for node in proposal.nodes if node.host == host and gets_all]:
+        first, *others = members
+        issued, spares = certificates.files_for(first), certificates.spares_for(first)
+        spares[PEERS] += [pem for node in others for pem in certificates.spares_for(node)[PEERS]]
         found = structs.replace(
             found,
             cluster_key=read_unsealed(data / _CLUSTER_KEY),
             peer_certificate=issued[PEERS],
             client_certificate=issued[CLIENTS],
-            spare_certificates=certificates.spares_for(member),
+            spare_certificates=spares,
+            further_peers={
+                f"node-{node.number}": certificates.files_for(node)[PEERS] for node in others
+            },
         )
     return structs.replace(found, passwords=_passwords(data, needs.passwords))
 

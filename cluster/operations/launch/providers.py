@@ -5,8 +5,8 @@ from typing import Final
 
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.program_settings import environment
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.local.settings_files import require_plain
 from quorumbook.config import fast_deposits
 from quorumbook.config.chain_providers import (
     are_providers,
@@ -37,9 +37,12 @@ def checked_providers(file: ExchangeFile, person: Person) -> tuple[str, ...]:
         )
     for url in filter(exposes_key, urls):
         raise RefusedError(f"{provider_name(url)} would get its key without TLS: use https://")
-    if vault.deposits and (obstacle := fast_deposits.obstacle(vault.chain_id, opinions(urls))):
-        raise RefusedError(f"{VARIABLE}: {obstacle}")
-    environment({VARIABLE: " ".join(urls)})  # Units must be able to read it.
+    if vault.deposits:
+        try:
+            fast_deposits.require_possible(vault.chain_id, opinions(urls))
+        except ValueError as error:
+            raise RefusedError(f"{VARIABLE}: {error}") from None
+    require_plain({VARIABLE: " ".join(urls)})  # Units must be able to read it.
     chains = {url: _chain_of(url) for url in urls}
     for url, chain in chains.items():
         if chain is None:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
 from quorumbook.client.history.log_marks import read_mark
-from quorumbook.cluster.operations.launch.messages import Restore
+from quorumbook.cluster.operations.launch.messages import Proposal
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.settings import scratch_in
 from quorumbook.cluster.operations.launch.waiting import FixedTextError, RefusedError
@@ -31,8 +31,14 @@ def open_backups(address: str, key: str, variables: Mapping[str, str]) -> Store:
 
 
 def _replay(
-    store: Store, replicas: bytes, scratch: Path, person: Person, index: int | None
+    store: Store, replicas: bytes | None, scratch: Path, person: Person, index: int | None
 ) -> restoring.Reached:
+    """Without `replicas`, as with play money, only the backup key vouches for the log."""
+    if replicas is None:
+        with Progress() as progress:
+            return restoring.replay_to(
+                store, scratch, progress, person.warn, index=index, time_ns=None
+            )
     keys, last = decode_replica_keys(replicas), restores.restore_in(replicas)
     confirmed = ConfirmedLog(store, keys, person.warn, last)
     with Progress() as progress:
@@ -44,14 +50,14 @@ def _replay(
 
 
 def confirmed_point(
-    store: Store, replicas: bytes, folder: Path, person: Person, index: int | None = None
+    store: Store, replicas: bytes | None, folder: Path, person: Person, index: int | None = None
 ) -> RestorePoint:
     """Return the last confirmed point, or the earlier one at `index`. Raises StoreError."""
     return confirmed_state(store, replicas, folder, person, index)[0]
 
 
 def confirmed_state(
-    store: Store, replicas: bytes, folder: Path, person: Person, index: int | None
+    store: Store, replicas: bytes | None, folder: Path, person: Person, index: int | None
 ) -> tuple[RestorePoint, Quorum]:
     """Return that point, and the quorum that operators had voted for by then."""
     with scratch_in(folder) as scratch:
@@ -73,23 +79,20 @@ def _require_quorum(quorum: Quorum, state: PastState) -> None:
         )
 
 
-def restore_node(
-    store: Store,
-    restore: Restore,
-    node: Path,
-    folder: Path,
-    person: Person,
-    quorum: Quorum | None = None,
+def restore_nodes(
+    store: Store, proposal: Proposal, nodes: list[Path], folder: Path, person: Person
 ) -> None:
-    """Give a new node's folder the state that `quorum` has approved. Raises DeploymentError."""
-    point = restore.point
+    """Give the folders of new nodes the state that was approved. Raises DeploymentError."""
+    assert proposal.restore is not None
+    restore, point = proposal.restore, proposal.restore.point
+    replicas = restore.replicas if proposal.file.has_vault else None
     with scratch_in(folder, "backups") as scratch:
-        state = _replay(store, restore.replicas, scratch, person, None).state
+        state = _replay(store, replicas, scratch, person, None).state
         # From the end of the log, so that going back to an earlier index cannot undo a vote.
-        _require_quorum(quorum or Quorum(), state)
+        _require_quorum(proposal.quorum, state)
         if restore.to_index is not None:
             del state  # Two states may not fit into memory.
-            state = _replay(store, restore.replicas, scratch, person, restore.to_index).state
+            state = _replay(store, replicas, scratch, person, restore.to_index).state
         found = (state.digests().index, state.stamp_ns, state.chain_digest.hex())
         if found != (point.log_index, point.stamp_ns, point.chain_digest):
             raise RefusedError(
@@ -99,9 +102,10 @@ def restore_node(
             )
         # All nodes must get the same state and number, so none uses its own clock.
         state.halt(point.restored_ns)
-        state.write_nodes([node], scratch)
-    replace(node / restores.FILE, restores.restore_line(point.restored_ns))
-    write_point(node, point)
+        state.write_nodes(nodes, scratch)
+    for node in nodes:
+        replace(node / restores.FILE, restores.restore_line(point.restored_ns))
+        write_point(node, point)
 
 
 def require_history_after(restored_ns: int, address: str) -> None:

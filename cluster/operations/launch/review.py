@@ -8,8 +8,9 @@ from typing import Final
 
 from msgspec import structs, to_builtins
 
-from quorumbook.cluster.operations.deploy.settings_text import dotted
-from quorumbook.cluster.operations.launch.changes import additions, checks, people, plan_text
+from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.programs import PROGRAMS
+from quorumbook.cluster.operations.launch.changes import checks, people, plan_text
 from quorumbook.cluster.operations.launch.changes.members import check_members
 from quorumbook.cluster.operations.launch.changes.stores import (
     key_of,
@@ -37,17 +38,22 @@ from quorumbook.cluster.operations.releases.quorum import Quorum
 from quorumbook.cluster.operations.releases.signing import signers_of
 from quorumbook.cluster.releases.installing import hash_of
 from quorumbook.cluster.runtime.local.deployment import CLUSTER_ID_SIZE, GENESIS_CLUSTER_ID
+from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.config.fast_deposits import RISK
 from quorumbook.config.text_files import decode
-from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.terms import Role
 
 _CLOCKS_DIFFER_NS: Final = 300 * 10**9
 _MARKET_LINES_MAX: Final = 200
 _TERMS: Final = ("late_limit", "limits", "operators", "vault")
 """These have only numbers, keys, addresses and operators' names."""
+_OPTIONAL: Final = (
+    "markets",
+    "webhooks",
+    *dict.fromkeys(f"hosts.{k.host_key}" for k in PROGRAMS if k.host_key),
+)
 _UNITS: Final = {
     "late_limit": " USDC a day",
     "vault.least_amount": " USDC",
@@ -61,8 +67,8 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     """Check what no person can see in the file. `old` has the operator's own earlier files."""
     proposal = proposed.proposal
     file = proposal.file
-    if file.kind != "real":
-        raise RefusedError('only kind = "real" is launched this way: see `quorumbook create`')
+    if file.kind == Kind.TRIAL:
+        raise RefusedError('only "real" and "play" are launched. `quorumbook up` runs a trial')
     if proposal.added or (not proposal.only_hosts and (proposal.members or proposal.serial)):
         raise RefusedError("the proposal has fields that its procedure does not use")
     if not proposal.only_hosts and proposal.store != store_of(file.backups, proposal.id):
@@ -80,10 +86,12 @@ def check_proposal(proposed: Agreement, old: Safe | None) -> None:
     _check_applied(proposal, old)
     if file.operators != old.file.operators and not proposal.change:
         raise RefusedError(
-            f"[operators] differs from {PUBLIC_FILE} in {old.origin}. Only `launch --change` "
+            f"[operators] differs from {PUBLIC_FILE} in {old.origin}. Only `apply` "
             "changes them. If an operator's key was replaced by hand, correct your copy: see "
             "`quorumbook safe --help`"
         )
+    if file.currency != old.file.currency:
+        raise RefusedError(f"the exchange has the currency {old.file.currency} permanently")
     vault = file.vault.address or old.agreement.vault
     if (proposed.vault, file.vault.chain_id) != (vault, old.file.vault.chain_id):
         raise RefusedError(f"the exchange has the vault {vault} on chain {old.file.vault.chain_id}")
@@ -148,7 +156,7 @@ def _check_launch(proposal: Proposal, old: Safe | None) -> None:
 
 def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
     key = key_of(old)
-    own = (old.read(replica_keys.FILE), key.public.hex())
+    own = (old.replicas, key.public.hex())
     if (restore.replicas, restore.point.backup_key) != own:
         raise RefusedError(
             f"the backups would be verified by other keys than {old.origin} has. Both of you need "
@@ -179,7 +187,7 @@ def _check_running(proposal: Proposal, old: Safe) -> None:
     elif structs.replace(proposal.file, release=old.file.release) != old.file:
         raise RefusedError(
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
-            f"the old one's address and programs. Otherwise add --change. {MISSED}"
+            f"the old one's address and programs. Otherwise it needs a plan. {MISSED}"
         )
     elif proposal.members != before.members:
         raise RefusedError("the proposal has other nodes than the last change has left")
@@ -220,7 +228,7 @@ def check_other_machines(proposed: Agreement, old: Agreement, data: Path) -> Non
         is_renewed = takes_part or any(now[name] in active for name in changed)
         if changed and (not is_renewed or any(before[name] in active for name in changed)):
             raise RefusedError(f"the proposal also changes keys of {host}: {', '.join(changed)}")
-    for node in proposal.nodes:
+    for node in proposal.nodes if proposal.file.has_vault else ():
         is_replica = active.get(proposed.keys[f"settler-{node.number}"]) is Role.REPLICA
         if node.host not in renewed and not is_replica:
             raise RefusedError(
@@ -235,7 +243,7 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
     Values are shown as they were understood.
     """
     lines = ["Lines that begin with | have text of the first operator."]
-    file = to_builtins(proposal.file)
+    file = _builtins(proposal.file)
     files = changed_files(old.settings.files if old else {}, proposal.settings.files)
     lines += files
     if old is None:
@@ -254,14 +262,14 @@ def describe(proposal: Proposal, old: Safe | None) -> list[str]:
 
 def _ending(before: ExchangeFile, after: ExchangeFile) -> list[str]:
     """Return a warning if a restore leaves out programs, which may have been added later."""
-    old, new = (dotted(to_builtins(one)) for one in (before, after))
-    names = ", ".join(name for name in additions.KEYS if old[name] and not new[name])
+    old, new = (dotted(to_builtins(one)) | {"webhooks": one.webhooks} for one in (before, after))
+    names = ", ".join(name for name in _OPTIONAL if old[name] and not new[name])
     return [f"The file NO LONGER HAS {names}. Is it an outdated copy?"] * bool(names)
 
 
 def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
     """Return a line with - for each old value, and one with + for each new value."""
-    old, new = (sorted(_values(to_builtins(one))) for one in (before, after))
+    old, new = (sorted(_values(_builtins(one))) for one in (before, after))
     return [one for one in ndiff(old, new) if one[0] in "+-"]
 
 
@@ -291,7 +299,9 @@ def _changed_markets(before: Proposal, proposal: Proposal) -> list[str]:
 def main_terms(proposal: Proposal) -> list[str]:
     """Return what decides who gets the money. It has no free text."""
     lines = []
-    if proposal.is_new:  # Otherwise `check_proposal` compares operators and vault with the safe.
+    if proposal.is_new and not proposal.file.has_vault:
+        lines += permanent_terms(proposal.file)
+    elif proposal.is_new:  # Otherwise `check_proposal` compares operators and vault with the safe.
         file = to_builtins(proposal.file)
         lines += _values({name: file[name] for name in _TERMS})
         lines += permanent_terms(proposal.file)
@@ -301,7 +311,9 @@ def main_terms(proposal: Proposal) -> list[str]:
     else:
         quorum, operators = proposal.quorum, proposal.file.operators
         valid = [name for name, key in operators.items() if key in proposal.deciders]
-        lines.append(f"{quorum.size} of these operators must agree: {', '.join(valid)}.")
+        lines.append(
+            f"{proposal.signatures_needed} of these operators must agree: {', '.join(valid)}."
+        )
         if revoked := [name for name, key in operators.items() if key in quorum.revoked]:
             lines.append(f"REVOKED PERMANENTLY: {', '.join(revoked)}. Sign only if you know that.")
         lines += _age_of_settings(proposal)
@@ -340,11 +352,16 @@ def _markets(proposal: Proposal) -> list[str]:
     return [f"{name}: {line}" for name, text in texts for line in text.splitlines()]
 
 
+def _builtins(file: ExchangeFile) -> dict[str, object]:
+    values: dict[str, object] = to_builtins(file)
+    return values if file.has_vault else values | {"vault": {}}
+
+
 def _values(table: dict[str, object]) -> list[str]:
     lines = []
     for name, value in dotted(table).items():
         if isinstance(value, list | tuple):
             lines += [f"{name}: {', '.join(value)}"] * bool(value)
-        elif value != "":
+        elif value not in ("", None):
             lines.append(f"{name}: {value}{_UNITS.get(name, '')}")
     return lines

@@ -1,6 +1,6 @@
 """The one encrypted file that each person keeps offline.
 
-An operator's has that operator's folder. A server's has its keys, as `keys init-all` copies them.
+An operator's has that operator's folder. A server's has its keys.
 Both have the public file and the agreement.
 """
 
@@ -24,11 +24,13 @@ from quorumbook.cluster.runtime.local.deployment import BASE_PORT
 from quorumbook.cluster.runtime.local.passphrases import lock, unlock
 from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
 from quorumbook.config.sealed_files import read_unsealed
+from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.membership.members_file import MEMBERS_FILE
 
 PUBLIC_FILE: Final = "exchange.toml"
 AGREEMENT: Final = "agreement.json"
 AUTHORITIES: Final = "authority/authorities.pem"
+LOGIN: Final = "history/address"
 FINISHED: Final = "finished-change"
 """In an operator's folder: the serial number of the last change that has ended on all servers."""
 FIRST_SETTINGS: Final = "first-settings.json"
@@ -98,6 +100,11 @@ class Safe:
         return proposal.authorities if is_replaced else own
 
     @property
+    def replicas(self) -> bytes:
+        """The keys that confirm its backups. Play money has none."""
+        return self.read(replica_keys.FILE) if self.file.has_vault else b""
+
+    @property
     def cluster_id(self) -> str:
         """The exchange's id. A restore keeps it."""
         return self.agreement.proposal.cluster_id
@@ -125,7 +132,9 @@ class Safe:
 
     def require_exchange(self, proposed: Agreement) -> None:
         """Refuse the safe of another exchange."""
-        if self.agreement.proposal.genesis != proposed.proposal.genesis:
+        own, other = self.agreement.proposal, proposed.proposal
+        # The kind decides how many must sign.
+        if (own.genesis, own.file.kind) != (other.genesis, other.file.kind):
             raise FixedTextError(f"{self.origin} belongs to another exchange")
 
 

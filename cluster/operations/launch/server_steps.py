@@ -1,9 +1,10 @@
 """The steps of `quorumbook join` on an empty server, and the progress that it saves."""
 
+import os
 from collections.abc import Iterator, Mapping
 from functools import partial
 from pathlib import Path
-from typing import ClassVar, Final, NamedTuple
+from typing import Any, ClassVar, Final, NamedTuple
 
 from msgspec import Struct, structs
 from nacl.signing import SigningKey
@@ -35,13 +36,8 @@ from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.providers import checked_providers
 from quorumbook.cluster.operations.launch.safes import Safe, open_safe
 from quorumbook.cluster.operations.launch.screen import Screen, own_errors
-from quorumbook.cluster.operations.launch.settings import (
-    NO_NEEDS,
-    Local,
-    markets_of,
-    needs_of,
-    scratch_in,
-)
+from quorumbook.cluster.operations.launch.server_files import Local
+from quorumbook.cluster.operations.launch.settings import markets_of, needs_of, scratch_in
 from quorumbook.cluster.operations.launch.upkeep import configuring
 from quorumbook.cluster.operations.launch.waiting import (
     FixedTextError,
@@ -49,14 +45,24 @@ from quorumbook.cluster.operations.launch.waiting import (
     Waits,
     retried,
 )
-from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT
 from quorumbook.cluster.operations.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.operations.machines.plan import (
+    DATABASE_CLIENT,
+    MATCH_SOURCES,
+    PROVIDER_LIST,
+    PROVIDERS,
+    SOURCES,
+    Needs,
+    Secret,
+)
 from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.runtime.local.settings_files import require_plain
 from quorumbook.cluster.services.markets.resolvers.sources import (
+    CHAINS_VARIABLE,
     check_readable,
     require_three_providers,
 )
-from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
+from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX, VARIABLE
 
 _FILE: Final = "progress.json"
 
@@ -142,10 +148,10 @@ class Joining:
         self._host, self._proposal = guest.name, letter.agreement.proposal
         self._screen, self._folder = screen, folder
         with screen.failing_as("the proposed file or its markets cannot be used"):
-            self._all_needs = needs_of(self._proposal, folder)
+            self._all_needs = needs_of(self._proposal)
         if self._host not in (self._proposal.only_hosts or self._all_needs):
             raise FixedTextError("this invitation is for an operator: use `approve`")
-        self._needs = self._all_needs.get(self._host, NO_NEEDS)
+        self._needs = self._all_needs.get(self._host, Needs())
         self._database = DatabaseJoining(
             self._host, machine, self._proposal, is_lost=options.new_database
         )
@@ -244,27 +250,52 @@ class Joining:
                 "the lost proxy had a certificate of its own, and this one will ask Let's Encrypt. "
                 "To prevent that, stop this command, and repeat it with --certificate"
             )
-        if any(map(needs.runs, ("resolver", "scheduler", "maker"))):
-            with self._screen.failing_as("the markets' sources lack a variable or a package here"):
-                self._check_sources()
+        secrets = self._sources() if needs.markets else {}
         with own_errors():
-            providers = checked_providers(file, person) if needs.has_chain else ()
+            secrets |= self._own_secrets(Needs())
             if sends_alerts:  # The names of its variables are too short to spell a fingerprint.
                 self._kept = kept_secrets.with_alert_secrets(self._kept, file.receivers, person)
             person.passphrase()  # Now, because nobody may be here when the operators have approved.
-        return Local(providers, self._options.certificate)
+        return Local(secrets, self._options.certificate)
 
-    def _check_sources(self) -> None:
-        with scratch_in(self._folder) as scratch:
+    def _own_secrets(self, old: Needs) -> dict[Secret, Any]:
+        """Ask for the chain's providers and for the other variables that new programs need."""
+        found: dict[Secret, Any] = {}
+        if self._needs.chain_files - old.chain_files:
+            urls = checked_providers(self._proposal.file, self._person)
+            found = {PROVIDERS: " ".join(urls), PROVIDER_LIST: list(urls)}
+        for process in self._needs.processes:
+            for name in process.kind.secrets if process not in old.processes else ():
+                self._person.ask_for(name, f"a secret of the {process.kind.title}")
+                if not (value := self._person.environment.get(name, "").strip()):
+                    raise FixedTextError(f"the {process.kind.title} needs the variable {name}")
+                require_plain({name: value})
+                found[Secret(name)] = value
+        return found
+
+    def _sources(self) -> dict[Secret, Any]:
+        """Return the variables with which this machine's programs read the markets' sources."""
+        given = {
+            name: value.strip()
+            for name, value in os.environ.items()
+            if name == CHAINS_VARIABLE or name.startswith(SECRET_PREFIX)
+        }
+        with (
+            self._screen.failing_as("the markets' sources lack a variable or a package here"),
+            scratch_in(self._folder) as scratch,
+        ):
             markets = markets_of(self._proposal, scratch)
             assert markets is not None
-            names = {name for one in markets.file.matches for name in one.variables}
+            names = of_matches = {name for table in markets.matches for name in table.variables}
             if self._needs.runs("resolver"):
-                check_readable(markets.file)
-                require_three_providers(markets.file)
-                names.update(VARIABLE.findall(markets.file.path.read_text(errors="replace")))
-        if missing := sorted(names - markets.variables.keys()):
-            raise RefusedError(f"the markets' sources need these variables: {', '.join(missing)}")
+                check_readable(markets)
+                if self._proposal.file.has_vault:
+                    require_three_providers(markets)
+                names = names | {*VARIABLE.findall(markets.path.read_text(errors="replace"))}
+            if missing := ", ".join(sorted(names - given.keys())):
+                raise RefusedError(f"the markets' sources need these variables: {missing}")
+            require_plain(given)
+        return {SOURCES: given, MATCH_SOURCES: {name: given[name] for name in sorted(of_matches)}}
 
     def run(self) -> Waits[Agreement]:
         """Go on from the last saved step."""
@@ -277,7 +308,8 @@ class Joining:
             letter = yield from self._guest.letter(ALL_KEYS, self._has_all_keys)
             progress.agreement = letter.agreement
             self._save()
-        self._person.tell(f"Read this to each operator: {progress.agreement.fingerprint}")
+        if not self._proposal.file.is_on_one_server:
+            self._person.tell(f"Read this to each operator: {progress.agreement.fingerprint}")
         if progress.answer.stage is Stage.JOINED:
             yield from self._install(progress.agreement)
         if progress.answer.stage is Stage.INSTALLED:
@@ -382,7 +414,8 @@ class Joining:
         if not (change and change.may_rotate and letter.rotation and self._needs.runs(SIGNER)):
             return ""
         message = rotating.message_of(letter.agreement, letter.rotation)
-        check = partial(rotating.check, self._machine, self._local.providers, message)
+        providers = self._local.secrets.get(PROVIDER_LIST, ())
+        check = partial(rotating.check, self._machine, providers, message)
         yield from retried("the chain", check)
         rotating.announce(self._machine, message)
         self._progress.rotation = letter.rotation

@@ -1,94 +1,41 @@
-"""Writes the folders of `create` from an agreement.
+"""Turns an agreement into the plan of its servers, and into the files that name its cluster.
 
-Everybody does this alone, and keeps one folder. So the first operator chooses no setting that the
-public file does not show.
+Everybody does this alone. So the first operator chooses no setting that the public file does not
+show.
 """
 
 import re
 import shutil
-from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Final, NamedTuple
+from tempfile import TemporaryDirectory
+from typing import Final
 
-from quorumbook.cluster.operations.deploy.programs import PROGRAMS, WEB
+from quorumbook.cluster.operations.deploy.plan import Facts, Markets
 from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets, digest_of
-from quorumbook.cluster.operations.launch.safes import files_in, write_files
+from quorumbook.cluster.operations.launch.safes import AUTHORITIES, write_files
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES, ROLES, STANDBY
-from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT, Folders
-from quorumbook.cluster.operations.machines.kept_keys import KeptKeys
-from quorumbook.cluster.operations.machines.markets import place_markets
-from quorumbook.cluster.operations.machines.own_keys import OwnKey, read_own_keys
-from quorumbook.cluster.operations.machines.placement import MarketsPlacement, Placement, Vault
-from quorumbook.cluster.operations.machines.roles import Roles
+from quorumbook.cluster.operations.machines.markets import name_on_machines, place_markets
+from quorumbook.cluster.operations.machines.plan import Needs, plan_exchange
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.runtime.local.deployment import (
-    BASE_PORT,
-    Plan,
-    create_deployment,
-    genesis_limits,
-)
-from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
-from quorumbook.cluster.services.backups.backup_key import VARIABLE as BACKUP_KEY_VARIABLE
+from quorumbook.cluster.runtime.local.deployment import BASE_PORT, genesis_limits
+from quorumbook.cluster.runtime.local.node_settings import node_toml
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE
 from quorumbook.cluster.services.backups.backup_key import BackupKey, parse_key
 from quorumbook.cluster.services.backups.files import is_address
 from quorumbook.cluster.services.backups.s3_settings import S3Settings
-from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
-from quorumbook.node.domain.limits import Limit
 from quorumbook.node.membership.member_list import Address, ListedMember, Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
-from quorumbook.node.tls.files import AUTHORITIES
 
-NO_PROVIDER: Final = "https://provider.invalid"
-_NO_VAULT: Final = "0x" + "00" * 20
-NO_PASSWORD: Final = "no-password-of-"  # noqa: S105 - how each placeholder begins
-_SETTINGS: Final = (
-    *("units", "env/*.env", "markets/**/*", "caddy/Caddyfile", "prometheus/prometheus.yml"),
-    *("data/web-*/web.toml", "data/settler-*/settler.toml", "data/history/address"),
-    *(f"data/{MEMBERS_FILE}", "data/own-keys.json"),
-)
 MARKETS: Final = ("markets.toml", "markets.csv")
 _PICTURE: Final = re.compile(r".+\.(png|jpe?g|gif|webp|svg)", re.IGNORECASE)
-
-
-class Local(NamedTuple):
-    """What an administrator chooses for one machine."""
-
-    providers: tuple[str, ...] = ()
-    certificate: bytes = b""
-
-
-class Needs(NamedTuple):
-    """What one machine runs, and what it needs for that."""
-
-    parts: list[str]
-    keys: list[OwnKey]
-    passwords: list[str]
-    """The roles in the database."""
-    has_chain: bool
-    settings: Mapping[str, str]
-    """Its settings files by their paths in its folder, with placeholders for all secrets."""
-
-    def missing_passwords(self, passwords: Mapping[str, str]) -> list[str]:
-        """Return the roles without which it cannot run, and whose passwords are not given."""
-        return sorted({*self.passwords} - OPTIONAL_ROLES - passwords.keys())
-
-    @property
-    def has_database(self) -> bool:
-        """Whether it runs PostgreSQL, or looks after an existing database."""
-        return self.runs("postgresql") or self.runs(DATABASE_CLIENT)
-
-    def runs(self, program: str) -> bool:
-        """Return whether it has a process of a program."""
-        return any(part.partition("@")[0] == program for part in self.parts)
-
-
-NO_NEEDS: Final = Needs([], [], [], has_chain=False, settings={})
-"""Of a server that the public file does not name."""
 
 
 def genesis_of(file: ExchangeFile, cluster_id: bytes, first_operator: str) -> Genesis:
@@ -114,78 +61,45 @@ def scratch_in(folder: Path, name: str = "scratch") -> Iterator[Path]:
         shutil.rmtree(scratch)
 
 
-def needs_of(proposal: Proposal, folder: Path) -> dict[str, Needs]:
-    """Return the needs of each host. They are read from its settings, so no list can differ."""
-    with scratch_in(folder) as scratch:
-        folders = write_folders(scratch, Agreement(proposal), Secrets(), Local())
-        needs = {}
-        for host, parts in folders.parts.items():
-            text = b"".join(
-                files_in(folders.folder(host), "data/**/*", "env/*", "*/*.sql").values()
-            )
-            roles = [role for role in ROLES if _no_password(role).encode() in text]
-            if DATABASE_CLIENT in parts:  # The web machines make their own password.
-                roles = [role for role in ROLES if role != WEB.name]
-            if "postgresql" in parts and proposal.file.hosts.standby:
-                roles.append(STANDBY)
-            needs[host] = Needs(
-                parts,
-                list({one.name: one for one in _own_keys(folders, host)}.values()),
-                roles,
-                NO_PROVIDER.encode() in text,
-                _settings_in(folders.folder(host)),
-            )
-        return needs
+def needs_of(proposal: Proposal, vault: str = "") -> dict[str, Needs]:
+    """Return the plan of each server. Raises DeploymentError for a wrong markets file."""
+    file, markets = proposal.file, Markets()
+    if found := markets_of(proposal):
+        name, follows = name_on_machines(found), bool(maker_settings(found.maker).follow)
+        markets = Markets(name, proposal.markets, place_markets(found, file), follows)
+    return plan_exchange(Facts(file, proposal.nodes, proposal.store, markets, vault))
 
 
-def _settings_in(folder: Path) -> dict[str, str]:
-    """Return the files that are the same whenever they are written from the same proposal."""
-    found = {}
-    for name, content in files_in(folder, *_SETTINGS).items():
-        is_of_markets = name.startswith("markets/")  # They may be pictures.
-        text = digest_of(content).hex() if is_of_markets else content.decode()
-        found[name] = re.sub(rf"(?m)^{BACKUP_KEY_VARIABLE}=.*\n", "", text)
-    return found
+def markets_of(proposal: Proposal, folder: Path | None = None) -> MarketsFile | None:
+    """Return its markets file, which stays in `folder` if one is given. Raises DeploymentError."""
+    name = next((name for name in MARKETS if name in proposal.markets), None)
+    if name is None or not proposal.file.markets:
+        return None
+    for other in proposal.markets.keys() - {name}:
+        if not _PICTURE.fullmatch(other):  # It is installed beside the programs' variables.
+            raise RefusedError(f"the name of the picture {other!r} must end like .png or .jpg")
+    with TemporaryDirectory() as scratch:
+        write_files(place := folder or Path(scratch), proposal.markets)
+        markets = read_markets_file(place / name, is_in_use=True)
+    if markets.parlays:
+        raise RefusedError("move [parlays] into the public file, where `apply` can change it")
+    return markets
 
 
-def _own_keys(folders: Folders, host: str) -> list[OwnKey]:
-    return read_own_keys(folders.folder(host) / "data").keys
-
-
-def _no_password(role: str) -> str:
-    return f"{NO_PASSWORD}{role}-here"
-
-
-def write_folders(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Folders:
-    """Write all folders. Only the one whose secrets are given can be used."""
-    proposal, root = agreement.proposal, scratch / "exchange"
-    file = proposal.file
-    nodes = tuple(file.hosts.nodes)
+def node_files(proposal: Proposal, number: int) -> dict[str, bytes]:
+    """Return the public files of a node, by which programs and commands find the cluster."""
     members = tuple(node.member for node in proposal.nodes)
-    plan = Plan(
-        len(nodes), file.base_port, file.profile, client_tls=True, hosts=nodes, members=members
-    )
-    deployment = create_deployment(root, plan)
-    for settings in root.glob("node-*/node.toml") if proposal.members else ():
-        replace(settings, b"joins = true\n" + settings.read_bytes())
-    for name, content in (("genesis.bin", proposal.genesis), (AUTHORITIES, proposal.authorities)):
-        for copy in list(root.rglob(name)):
-            replace(copy, content)
-    key = parse_key(secrets.backup_key, "the letter") if secrets.backup_key else None
-    approved = (proposal.backup_key, proposal.backup_key_hash)
-    if key and (key.public.hex(), hash_of_key(key)) != approved:
-        raise RefusedError("the first operator has sent another backup key than was approved")
-    if secrets.bucket and bucket_url(proposal.store, secrets.bucket) != proposal.bucket_url:
-        raise RefusedError("the first operator has sent another server of S3 than was approved")
-    kept = KeptKeys(roles=Roles(own_keys=True, others=agreement.keys), backup_key=key)
-    passwords = {role: secrets.passwords.get(role, _no_password(role)) for role in ROLES}
-    if secrets.passwords:  # A real database must never get a placeholder as a password.
-        passwords |= dict.fromkeys(OPTIONAL_ROLES - secrets.passwords.keys(), "")
-    folders = Folders(deployment, _placement(scratch, agreement, secrets, local), kept, passwords)
-    folders.write_all(has_tls=True)
-    for folder in (root, *(folders.folder(host) / "data" for host in folders.parts)):
-        write_files(folder, member_files(proposal))
-    return folders
+    settings = node_toml(number, members, proposal.file.profile, peer_tls=True, client_tls=True)
+    return {
+        f"node-{number}/node.toml": ("joins = true\n" * bool(proposal.members) + settings).encode(),
+        f"node-{number}/genesis.bin": proposal.genesis,
+    }
+
+
+def cluster_files(proposal: Proposal) -> dict[str, bytes]:
+    """Return what the data folder of every server and operator has."""
+    currency = {CURRENCY_FILE: name.encode()} if (name := proposal.file.currency) else {}
+    return {AUTHORITIES: proposal.authorities, **currency, **member_files(proposal)}
 
 
 def member_files(proposal: Proposal) -> dict[str, bytes]:
@@ -198,39 +112,23 @@ def member_files(proposal: Proposal) -> dict[str, bytes]:
     return {MEMBERS_FILE: members_text(listed).encode(), BASE_PORT: port.encode()}
 
 
-def _placement(scratch: Path, agreement: Agreement, secrets: Secrets, local: Local) -> Placement:
-    proposal = agreement.proposal
-    file = proposal.file
-    hosts, providers = file.hosts, local.providers or (NO_PROVIDER,)
-    vault = Vault(
-        agreement.vault or _NO_VAULT, file.vault.chain_id, providers, file.vault.deposits == "fast"
-    )
-    backups = {"QUORUMBOOK_BACKUPS": proposal.store, **bucket_variables(proposal.store, secrets)}
-    placement = Placement(
-        url=file.url,
-        web=tuple(hosts.web),
-        proxy=hosts.proxy,
-        proxy_address=hosts.proxy,
-        database=hosts.database,
-        recorder=hosts.recorder,
-        publisher=hosts.recorder,
-        prometheus=hosts.prometheus,
-        base_port=file.base_port,
-        certificate=local.certificate,
-        vault=vault,
-        backups=backups,
-        backup_authorities=secrets.bucket_authorities,
-        markets=markets_of(proposal, scratch / "markets"),
-        others={one: host for one in PROGRAMS if (host := getattr(hosts, one.option, ""))},
-        encrypts_backups=file.encrypt_backups,
-        own_keys=True,
-        signed_commands=True,
-        standby=hosts.standby,
-        database_url=hosts.database_url,
-    )
-    if secrets.bucket_authorities:
-        backups["AWS_CA_BUNDLE"] = placement.backup_authorities_file
-    return placement
+def replicas_of(agreement: Agreement) -> bytes:
+    """Return the content of replicas.txt; nothing for play money, which has no settlers."""
+    if not agreement.proposal.file.has_vault:
+        return b""
+    numbers = (node.number for node in agreement.proposal.nodes)
+    keys = [bytes.fromhex(agreement.keys[f"settler-{number}"]) for number in numbers]
+    return replica_keys.encode_replica_keys(keys, agreement.proposal.restore_number)
+
+
+def require_approved(proposal: Proposal, secrets: Secrets) -> None:
+    """Raise RefusedError if a letter has another backup key or bucket than the proposal names."""
+    key = parse_key(secrets.backup_key, "the letter") if secrets.backup_key else None
+    approved = (proposal.backup_key, proposal.backup_key_hash)
+    if key and (key.public.hex(), hash_of_key(key)) != approved:
+        raise RefusedError("the first operator has sent another backup key than was approved")
+    if secrets.bucket and bucket_url(proposal.store, secrets.bucket) != proposal.bucket_url:
+        raise RefusedError("the first operator has sent another server of S3 than was approved")
 
 
 def hash_of_key(key: BackupKey) -> bytes:
@@ -253,32 +151,3 @@ def bucket_variables(store: str, secrets: Secrets) -> dict[str, str]:
     if not secrets.bucket or not is_address(store):
         return {}
     return S3Settings(store, secrets.bucket).portable_variables()
-
-
-def markets_of(proposal: Proposal, folder: Path) -> MarketsPlacement | None:
-    """Write the markets file into a folder, and return its programs. Raises DeploymentError."""
-    file = proposal.file
-    name = next((one for one in MARKETS if one in proposal.markets), None)
-    if name is None or not file.markets:
-        return None
-    for other in proposal.markets.keys() - {name}:
-        if not _PICTURE.fullmatch(other):  # It is installed beside the programs' variables.
-            raise RefusedError(f"the name of the picture {other!r} must end like .png or .jpg")
-    write_files(folder, proposal.markets)
-    hosts = file.hosts
-    markets = place_markets(
-        read_markets_file(folder / name, is_in_use=True),
-        (hosts.scheduler, hosts.maker, tuple(hosts.resolvers)),
-        lambda _: hosts.recorder,
-        Vault(_NO_VAULT, file.vault.chain_id, ()),
-        reads_here=False,
-    )
-    if markets.file.parlays:
-        raise RefusedError("move [parlays] into the public file, where `apply` can change it")
-    for host, count in Counter(markets.resolvers).items():
-        if count >= limits_of(file)[Limit.RESOLVER_QUORUM]:
-            raise RefusedError(
-                f"{host} would have a quorum of resolvers, and could decide results alone. Name "
-                "three different machines as `resolvers` under [hosts]"
-            )
-    return markets

@@ -80,9 +80,9 @@ class SignedSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
         Unlike a release it does not expire, so a machine that was off for weeks catches up.
         """
-        if len(signers := self.signers(own, cluster_id, quorum)) < quorum.size:
+        if len(signers := self.signers(own, cluster_id, quorum)) < quorum.needed(own):
             raise DeploymentError(
-                f"{quorum.size} operators must sign a change, and this one is signed by "
+                f"{quorum.needed(own)} operators must sign a change, and this one is signed by "
                 f"{' and '.join(signers) or 'none of them'}"
             )
         if self.statement.signed_ns <= version:

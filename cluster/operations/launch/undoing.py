@@ -7,7 +7,6 @@ from typing import Final
 
 from msgspec import to_builtins
 
-from quorumbook.cluster.operations.deploy.settings_text import dotted
 from quorumbook.cluster.operations.launch.safes import Safe
 from quorumbook.cluster.operations.launch.signed_settings import (
     Settings,
@@ -17,6 +16,7 @@ from quorumbook.cluster.operations.launch.signed_settings import (
 )
 from quorumbook.cluster.operations.launch.upkeep.delivery import Offer
 from quorumbook.cluster.operations.public_file.exchange_file import CHANGEABLE, DEFAULT_LIMITS
+from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.text_files import decode
 

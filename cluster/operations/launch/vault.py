@@ -33,6 +33,11 @@ GAS_WEI: Final = 10**16
 _MICRO: Final = 10**6
 
 
+def gas_text(wei: int, payer: LocalAccount) -> str:
+    """Return what a person must send."""
+    return f"{Web3.from_wei(wei, 'ether')} ETH at {payer.address}, for gas"
+
+
 class VaultWork:
     """Methods raise RefusedError for a wrong vault, and DeploymentError if providers fail."""
 
@@ -73,13 +78,10 @@ class VaultWork:
             for doubt in doubts(web3, terms.guardian, terms.fee_owner):
                 self._person.warn(doubt)
 
-    def missing_gas(self, payer: LocalAccount, wei: int) -> str:
-        """Return what a wallet lacks, in words; "" if nothing."""
+    def missing_gas(self, payer: LocalAccount, wei: int) -> int:
+        """Return how many wei a wallet lacks."""
         with self._chain() as web3:
-            lack = wei - web3.eth.get_balance(payer.address)
-        if lack <= 0:
-            return ""
-        return f"{Web3.from_wei(lack, 'ether')} ETH at {payer.address}, for gas"
+            return max(0, wei - web3.eth.get_balance(payer.address))
 
     def deploy(self, agreement: Agreement, payer: LocalAccount) -> deploy.Deployed:
         """Deploy a vault for the machines' signers."""
@@ -154,7 +156,7 @@ class VaultWork:
         if others and rotates:
             self._person.tell(f"{text.capitalize()}, so this change rotates them in.")
         elif others:
-            self._person.warn(f"{text}. Rotate the signers: docs/exchange/vault-keys.md")
+            self._person.warn(f"{text}. Rotate the signers: docs/operate/vault.md")
 
 
 def _signers_in(vault: VaultReader, agreement: Agreement) -> tuple[int, list[str]]:

@@ -14,12 +14,13 @@ from quorumbook.cluster.operations.launch.messages import Agreement
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.settings import limits_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.roles import read_grants
+from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.cluster.operations.releases.quorum import LEAST
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
+from quorumbook.cluster.runtime.venue.play_money import mark
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.contracts.deploy import newest_code
@@ -50,7 +51,7 @@ class Voting:
         self._file = self._proposal.file
         self._sent_at: dict[str, float] = {}
         self._late_vote_at = 0.0
-        grants = read_grants(self._data).values()
+        grants = read_roles(self._data).keys.values()
         self._roles = {bytes.fromhex(one.public_key): Role[one.role.upper()] for one in grants}
         if self._proposal.is_new:
             operators = map(bytes.fromhex, self._file.operators.values())
@@ -64,7 +65,8 @@ class Voting:
             states = poll_status(deployment).items()
             if down := [deployment.member(n).host for n, one in states if not (one and one.leader)]:
                 return f"the nodes on {', '.join(down)} to answer and to find a leader"
-        return trade(self._data, self._launch if self._proposal.is_new else self._renew)
+        launch = self._launch if self._file.has_vault else self._launch_play
+        return trade(self._data, launch if self._proposal.is_new else self._renew)
 
     async def _send(self, commands: _Commands) -> None:
         for name, command in commands.items():
@@ -91,6 +93,12 @@ class Voting:
             return {}
         votes = await missing_votes(client, wallet, self._file.open_parlays, keeps_limit=True)
         return {one.name: partial(one.send, client) for one in votes}
+
+    async def _launch_play(self, client: Client) -> str:
+        await mark(client, self._file.currency)  # It must come before any other account.
+        known = {key.public_key: key for key in await client.queries.keys()}
+        await self._send(missing := self._grants(client, known) | await self._for_maker(client))
+        return "the exchange to get its keys" * bool(missing)
 
     async def _launch(self, client: Client) -> str:
         # First, because one operator can change everything until both are on.
@@ -230,11 +238,13 @@ class Voting:
             await self._send(_revocations(client, [one for one in resolvers if one in ended]))
             return f"the votes for `quorumbook keys revoke {resolvers[0].public_key.hex()}`"
         # The others end last, so that there are always enough replicas.
-        ended = [one for one in ended if one.role != Role.OPERATOR]
+        # With play money, the granter and the payer have an operator's role.
+        ended = [one for one in ended if one.role != Role.OPERATOR or not self._file.has_vault]
         size = self._proposal.quorum.size
         operators = sum(one.role == Role.OPERATOR and not one.revoked for one in known.values())
         if (
             self._proposal.restore
+            and self._file.has_vault
             and (await client.queries.protection()).operators < size < operators
         ):
             commands["protect"] = partial(client.admin.protect, size)  # The restore has undone it.
@@ -243,7 +253,7 @@ class Voting:
         if commands := commands or _revocations(client, ended):
             await self._send(commands)
             return _OTHER_VOTES
-        for name, grant in read_grants(self._data).items():
+        for name, grant in read_roles(self._data).keys.items():
             if (key := known.get(bytes.fromhex(grant.public_key))) and key.revoked:
                 self._person.warn(f"the key {name} is revoked: was its safe out of date?")
         return ""

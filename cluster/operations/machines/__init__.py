@@ -1,4 +1,4 @@
-"""Generates the files that a server needs: settings, keys, systemd units and database roles.
+"""Derives what each server needs from the public file: `plan`, its units, and database roles.
 
-It starts nothing. `launch` installs these files, and `create` hands them to administrators.
+It starts nothing. `launch` installs what the plan says.
 """

@@ -23,7 +23,7 @@ OPERATOR: Final = "operator"
 """The role of an operator's command line. Unlike the owner, it changes no API key or login."""
 ROLES: Final = (
     *("web", "recorder", "publisher", "scheduler", "resolver", "backup", "granter", "payer"),
-    "maker",
+    *("maker", "webhooks"),
     OPERATOR,
 )
 """By the names of their programs."""
@@ -31,18 +31,26 @@ STANDBY: Final = "standby"
 """The role with which two database servers follow each other. It has no rights on tables."""
 LOGINS: Final = (*ROLES, STANDBY)
 """All that a launch has a password for."""
-OPTIONAL_ROLES: Final = frozenset({"maker"})
+OPTIONAL_ROLES: Final = frozenset({"maker", "webhooks"})
 """An exchange that was launched before these existed has no passwords for them."""
+STAFF: Final = "staff"
+READER: Final = "reader"
+"""For support and finance."""
+PEOPLE: Final = (STAFF, READER)
+"""Roles of people. No launch has their passwords: an operator sets them with `renew_login`."""
 OWNERS: Final = {"web": "web", "history": "recorder"}
 """By the first word of a table's name, or of a name in `schema_versions`."""
+_DESCRIBING: Final = ("scheduler", "resolver", "granter", STAFF)
 GRANTS: Final = (
-    ("^history_", "SELECT", ("web", "publisher", "granter", "payer", OPERATOR)),
+    ("^history_", "SELECT", ("web", "publisher", "granter", "payer", "webhooks", OPERATOR, READER)),
+    ("^web_(catalogue|leaderboard)$", "SELECT", ("webhooks", READER)),
+    ("^web_(gas_counters|gas_days|reward_days|reward_settings)$", "SELECT", (READER,)),
     ("^web_(?!logins$|requests$)", "SELECT", ("backup", OPERATOR)),
-    ("^web_catalogue$", "SELECT, INSERT, UPDATE", ("scheduler", "resolver", "granter", OPERATOR)),
+    ("^web_catalogue$", "SELECT, INSERT, UPDATE", (*_DESCRIBING, OPERATOR)),
     ("^web_(live|recent)_prices$", "SELECT, INSERT, UPDATE", ("resolver",)),
     ("^web_live_scores$", "SELECT, INSERT, UPDATE, DELETE", ("scheduler",)),
     ("^web_parlay_(legs|terms)$", "SELECT, INSERT, UPDATE, DELETE", ("maker",)),
-    ("^web_pictures$", "SELECT, INSERT", ("scheduler", OPERATOR)),
+    ("^web_pictures$", "SELECT, INSERT", ("scheduler", STAFF, OPERATOR)),
     ("^web_(play_settings|play_seasons|member_states)$", "SELECT", ("granter",)),
     ("^web_(member_refunds|reward_excluded)$", "SELECT, INSERT", ("granter",)),
     ("^web_(play_users|moderation_requests|webhook)$", "SELECT, UPDATE", ("granter",)),
@@ -52,7 +60,7 @@ GRANTS: Final = (
     ("^web_reward_(excluded|payments)$", "INSERT", ("payer",)),
     ("^web_(reward_(excluded|pools|settings)|referral_terms)$", "INSERT", (OPERATOR,)),
     ("^web_reward_(excluded|pending)$", "DELETE", (OPERATOR,)),
-    ("^web_changes$", "INSERT", ("scheduler", "resolver", "granter", OPERATOR)),  # By a trigger.
+    ("^web_changes$", "INSERT", (*_DESCRIBING, OPERATOR)),  # By a trigger.
 )
 """What others than its owner may do with a table."""
 
@@ -74,11 +82,15 @@ DO $$ DECLARE name text; BEGIN
   FOREACH name IN ARRAY '{{{group}, {roles}}}'::text[] LOOP
     IF to_regrole(name) IS NULL THEN EXECUTE format('CREATE ROLE %I', name); END IF;
   END LOOP;
+  FOREACH name IN ARRAY '{{{people}}}'::text[] LOOP
+    IF to_regrole(name) IS NULL THEN EXECUTE format('CREATE ROLE %I LOGIN', name); END IF;
+  END LOOP;
   EXECUTE format('REVOKE TEMPORARY ON DATABASE %I FROM PUBLIC', current_database());
   EXECUTE format('GRANT CONNECT ON DATABASE %I TO {group}', current_database());
 END $$;
 {passwords}
-GRANT {group} TO {roles};
+GRANT {group} TO {roles}, {people};
+GRANT {people} TO {operators_role}, {operator};
 GRANT {owners} TO {operator};
 REVOKE CREATE ON SCHEMA public FROM PUBLIC;
 GRANT USAGE ON SCHEMA public TO {group};
@@ -229,8 +241,11 @@ def _script(
     )
 
 
-def script_without_superuser(owner: str, passwords: Mapping[str, str]) -> str:
-    """Return the SQL that a database's owner runs in a transaction. It needs CREATEROLE."""
+def script_without_superuser(owner: str, passwords: Mapping[str, str] | None) -> str:
+    """Return the SQL that a database's owner runs in a transaction. It needs CREATEROLE.
+
+    Without `passwords`, no login changes.
+    """
     return _WITHOUT_SUPERUSER.format(
         common=_common_part(owner, passwords), recorder=role_name("recorder")
     )
@@ -249,6 +264,8 @@ def _common_part(operator: str, passwords: Mapping[str, str] | None) -> str:
         operator_text="'" + quoted.replace("'", "''") + "'",
         group=GROUP,
         roles=_names(ROLES),
+        people=_names(PEOPLE),
+        operators_role=role_name(OPERATOR),
         owners=_names(tuple(OWNERS.values())),
         passwords="\n".join(
             f"ALTER ROLE {role_name(one)} LOGIN"
@@ -266,6 +283,19 @@ def set_web_password(owner: "Database", verifier: str) -> None:
         # A role may change its own password, so this needs no superuser.
         transaction.execute(f"SET LOCAL ROLE {role_name('web')}")
         transaction.execute(f"ALTER ROLE {role_name('web')} PASSWORD '{verifier}'")
+
+
+def renew_login(operator: "Database", person: str, verifier: str) -> None:
+    """Give a role of `PEOPLE` the hash of a new password, and end its sessions."""
+    role = role_name(person)
+    ending = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = ?"
+    for _ in range(2):  # A session that was still open could have changed the password again.
+        with operator.transaction() as transaction:
+            transaction.execute(f"SET LOCAL ROLE {role}")
+            transaction.execute(f"ALTER ROLE {role} PASSWORD '{verifier}'")
+            transaction.execute(f"ALTER ROLE {role} RESET ALL")
+        with operator.transaction() as transaction:
+            transaction.row(ending, (role,))
 
 
 def split_address(address: str) -> SplitResult:

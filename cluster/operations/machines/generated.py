@@ -1,4 +1,4 @@
-"""The files of the project that come from the table: units, Prometheus's jobs and the manual."""
+"""The files of the project that come from the table: units and Prometheus's jobs."""
 
 import json
 from collections import defaultdict
@@ -8,10 +8,8 @@ from typing import Final
 from quorumbook.cluster.operations.deploy.programs import (
     BACKUP_DUMP,
     BACKUP_TRIAL,
-    EXPORTER,
     NODE,
     PROGRAMS,
-    ProgramKind,
 )
 from quorumbook.cluster.operations.machines.units import OF_A_MACHINE, unit_name, unit_text
 from quorumbook.cluster.runtime.local.deployment import (
@@ -27,14 +25,6 @@ ALERTMANAGER_JOB: Final = """\
 """
 """Its metrics show whether a receiver refuses notifications."""
 _JOBS: Final = ("config/monitoring/prometheus.yml", "scrape_configs:\n")
-_MANUAL: Final = (
-    "docs/exchange/cluster.md",
-    "<!-- Generated from cluster/operations/deploy/programs.py -->\n",
-)
-_HEAD: Final = """\
-| program | command | folder | role of its key | port | health check | unit |
-|---|---|---|---|---|---|---|
-"""
 
 
 def generated_files(project: Path) -> dict[Path, str]:
@@ -46,11 +36,6 @@ def generated_files(project: Path) -> dict[Path, str]:
     }
     name, mark = _JOBS
     files[project / name] = (project / name).read_text().partition(mark)[0] + mark + _jobs()
-    name, mark = _MANUAL
-    before, _, rest = (project / name).read_text().partition(mark)
-    after = rest.strip("\n").partition("\n\n")[2]
-    table = _HEAD + "".join(map(_row, PROGRAMS))
-    files[project / name] = f"{before}{mark}\n{table}\n{after}\n"
     return files
 
 
@@ -72,24 +57,3 @@ def _jobs() -> str:
     for job, targets in jobs.items():
         entries.append("".join(f"  #{line[1:]}\n" for line in job_entry(job, targets).splitlines()))
     return "\n".join(entries)
-
-
-def _row(kind: ProgramKind) -> str:
-    port, health = "", kind.checked_by and f"that of its {kind.checked_by}"
-    if kind.port is not None:
-        port = str(kind.port_of(DEFAULT_BASE_PORT))
-        port += f", {kind.port_of(DEFAULT_BASE_PORT, 2)}, ..." if kind.port_step else ""
-        port += f" (unit: {kind.unit_port})" if kind.unit_port.isdecimal() else ""
-        health = f"`{kind.health}`" if kind.health else "the port is open"
-    start = kind.command.partition(" --")[0].replace("{chain}", "devchain")
-    start += " --follow" * (kind is EXPORTER)
-    cells = (
-        f"[{kind.title}{' N' * kind.is_numbered}](../{kind.page})",
-        f"`{start.format(n='N', markets='FILE', data='DATA')}`",
-        kind.folder and f"`{kind.folder.format(n='N')}`",
-        kind.role,
-        port,
-        health,
-        "" if kind.unit is None else f"`{unit_name(kind, 'N')}`",
-    )
-    return f"| {' | '.join(cells)} |\n"

@@ -9,12 +9,12 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.operations.machines.placement import DATABASE_PORT
 from quorumbook.cluster.operations.machines.server_settings import (
     CONNECTIONS_OF_A_WEB_PROCESS,
     connections_for,
 )
 from quorumbook.cluster.operations.machines.users import acting_as
+from quorumbook.cluster.operations.public_file.placement import DATABASE_PORT
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
 

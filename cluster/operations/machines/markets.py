@@ -1,9 +1,10 @@
 """Which programs a markets file needs on the machines, and which files they read."""
 
 import os
-from collections.abc import Callable
+from collections import Counter
 from pathlib import Path
 
+from quorumbook.cluster.operations.deploy.programs import MAKER, RESOLVER, SCHEDULER
 from quorumbook.cluster.operations.deploy.resolvers import (
     COUNT,
     COUNT_MAX,
@@ -11,60 +12,45 @@ from quorumbook.cluster.operations.deploy.resolvers import (
     quorum_of,
 )
 from quorumbook.cluster.operations.machines import roles
-from quorumbook.cluster.operations.machines.placement import MarketsPlacement, Vault
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.local.deployment import genesis_limits
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.maker.wallet import maker_address
 from quorumbook.cluster.services.markets.pictures import load_picture
-from quorumbook.cluster.services.markets.resolvers.sources import CHAINS_VARIABLE
-from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX
-from quorumbook.contracts.deploy import DEVELOPMENT_CHAINS
-from quorumbook.node.domain.genesis import default_limits
 from quorumbook.node.domain.limits import Limit
 
 
-def place_markets(
-    file: MarketsFile,
-    given: tuple[str, str, tuple[str, ...]],
-    default: Callable[[str], str],
-    vault: Vault | None,
-    *,
-    reads_here: bool = True,
-) -> MarketsPlacement:
-    """Return the hosts of scheduler, maker and resolvers: those `given`, else their `default`.
+def place_markets(markets: MarketsFile, file: ExchangeFile) -> dict[str, tuple[str, ...]]:
+    """Return the hosts of scheduler, resolvers and maker. By default, they are the recorder's.
 
-    Raises DeploymentError for a host of a program that the file does not need.
+    Raises DeploymentError for a host of a program that the markets do not need.
     """
-    scheduler, maker, resolvers = given
-    is_real = vault is not None and vault.chain_id not in DEVELOPMENT_CHAINS
-    real_chain = vault.chain_id if vault and is_real else None
-    has_sources = check_sources(file, real_chain, reads_here=reads_here)
-    for option, host, is_needed, what in (
-        ("--scheduler", scheduler, file.templates, "[[series]] or [[matches]]"),
-        ("--maker", maker, cash_needed(file), "`liquidity`"),
-        ("--resolver", resolvers, has_sources, "source that resolvers read"),
+    hosts, real_chain = file.hosts, file.vault.chain_id if file.has_real_money else None
+    has_sources = check_sources(markets, real_chain, reads_here=False)
+    least = genesis_limits(file.profile, file.limits)[Limit.RESOLVER_QUORUM]
+    quorum, placed = quorum_of(markets, least), {}
+    for kind, count, what in (
+        (SCHEDULER, bool(markets.templates), "[[series]] or [[matches]]"),
+        (MAKER, bool(cash_needed(markets)), "`liquidity`"),
+        (RESOLVER, has_sources * max(COUNT, quorum), "source that resolvers read"),
     ):
-        if host and not is_needed:
-            raise DeploymentError(f"{option} is not needed: {file.path} has no {what}")
-    quorum = quorum_of(file, default_limits()[Limit.RESOLVER_QUORUM])
-    if has_sources and not resolvers:
-        resolvers = tuple(default(f"resolver-{n + 1}") for n in range(max(COUNT, quorum)))
-    if has_sources and not quorum <= len(resolvers) <= COUNT_MAX:
-        raise DeploymentError(
-            f"the quorum is {quorum}: give --resolver {quorum} to {COUNT_MAX} times"
-        )
-    return MarketsPlacement(
-        file,
-        (scheduler or default("scheduler")) if file.templates else "",
-        (maker or default("maker")) if cash_needed(file) else "",
-        resolvers,
-        {
-            name: value.strip()
-            for name, value in os.environ.items()
-            if name == CHAINS_VARIABLE or name.startswith(SECRET_PREFIX)
-        },
-    )
+        if hosts.of(kind.host_key) and not count:
+            raise DeploymentError(
+                f"delete `{kind.host_key}` under [hosts]: the markets file has no {what}"
+            )
+        placed[kind.name] = hosts.of(kind.host_key) or (hosts.recorder,) * count
+    resolvers = placed[RESOLVER.name]
+    if resolvers and not quorum <= len(resolvers) <= COUNT_MAX:
+        raise DeploymentError(f"the quorum is {quorum}: name {quorum} to {COUNT_MAX} `resolvers`")
+    for host, count in Counter(resolvers if file.has_vault else ()).items():
+        if count >= least:
+            raise DeploymentError(
+                f"{host} would have a quorum of resolvers, and could decide results alone. Name "
+                "three different machines as `resolvers` under [hosts]"
+            )
+    return placed
 
 
 def known_maker(root: Path) -> bytes:

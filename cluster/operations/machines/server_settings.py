@@ -1,16 +1,23 @@
-"""The settings of the servers that an exchange needs: Caddy, Prometheus and PostgreSQL."""
+"""The settings of the servers that an exchange needs: Caddy, Prometheus and PostgreSQL.
 
+Administrators may edit the Caddyfile and prometheus.yml. So the addresses, which change with the
+hosts, are in files of their own. Those are always written whole, and the other two include them.
+"""
+
+import json
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final
 
 from quorumbook.cluster.operations.machines.database_roles import roles_script
 from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB, job_entry
-from quorumbook.cluster.operations.machines.placement import DATABASE_PORT, PORTS, Placement
+from quorumbook.cluster.operations.public_file.placement import DATABASE_PORT, PORTS
 from quorumbook.config import Endpoint
 
 CERTIFICATE: Final = "/etc/caddy/certificate.pem"
 """The proxy's key and certificates, unless it obtains its own."""
+WEB_PROCESSES: Final = "web-processes.caddy"
+TARGETS: Final = "targets.json"
 ALERTMANAGER_PORT: Final = 9093
 CONNECTIONS_OF_A_WEB_PROCESS: Final = 16
 """Each of its threads for the history and for its own tables can have one."""
@@ -30,16 +37,14 @@ _LOG_FILTER: Final = """\
 	}
 """
 _CADDYFILE: Final = """\
-# Written by `quorumbook create`. Caddy passes WebSockets on, and replaces X-Forwarded-For with
-# the client's address. Behind a CDN, see docs/exchange/web-process.md.
-{{
-	skip_install_trust
-}}
+# Written from exchange.toml, until you edit it. Caddy passes WebSockets on, and replaces
+# X-Forwarded-For with the client's address. Behind a CDN, see docs/operate/site.md.
+{options}}}
 
 (web) {{
-	to {upstreams}
 	# Rate limits are counted by each web process, so a client stays with one.
 	lb_policy ip_hash
+	import {web_processes}
 	transport http {{
 		dial_timeout 1s
 		# A web process closes an idle connection after 75 s, which could meet a new request.
@@ -68,8 +73,9 @@ _CADDYFILE: Final = """\
 	}}
 }}
 """
-_PROMETHEUS: Final = """\
-# Written by `quorumbook create`. alerts.yml needs these names of jobs.
+_PROMETHEUS_HEAD: Final = """\
+# You may edit this file. targets.json is written from exchange.toml, and gives each target the
+# job that alerts.yml needs.
 
 global:
   scrape_interval: 5s
@@ -84,6 +90,11 @@ alerting:
 
 scrape_configs:
 """
+_PROMETHEUS: Final = f"""{_PROMETHEUS_HEAD}\
+  - job_name: quorumbook
+    file_sd_configs:
+      - files: [{TARGETS}]
+{ALERTMANAGER_JOB}"""
 _TRANSLATION: Final = """\
 # Written by `quorumbook join --public-address`.
 [Unit]
@@ -105,7 +116,7 @@ ExecReload=nft "{rules}"
 WantedBy=multi-user.target
 """
 _DATABASE: Final = """\
--- Written by `quorumbook create`, for psql. It may be run again, and keeps a database that exists.
+-- For psql. It may be run again, and keeps a database that exists.
 SELECT 'CREATE ROLE quorumbook' WHERE to_regrole('quorumbook') IS NULL \\gexec
 ALTER ROLE quorumbook LOGIN PASSWORD {};
 SELECT 'CREATE DATABASE quorumbook OWNER quorumbook TEMPLATE template0 ENCODING ''UTF8'''
@@ -114,16 +125,14 @@ WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = 'quorumbook') \\gexec
 """
 
 
-def caddyfile(placement: Placement) -> str:
-    """Return the settings of the proxy."""
-    has_certificate = bool(placement.certificate)
-    return proxy_settings(placement.url, placement.web_ends, has_certificate=has_certificate)
-
-
-def proxy_settings(url: str, web: Sequence[Endpoint], *, has_certificate: bool) -> str:
-    """Return the same for a site and its web processes."""
+def proxy_files(url: str, web: Sequence[Endpoint], *, has_certificate: bool) -> dict[str, str]:
+    """Return the files in /etc/caddy by name, for a site and its web processes."""
     tls = f"\ttls {CERTIFICATE} {CERTIFICATE}\n\n" * has_certificate
-    return with_log_filter(_CADDYFILE.format(url=url, upstreams=" ".join(map(str, web)), tls=tls))
+    values = {"options": _OPTIONS + _LOG_FILTER, "web_processes": WEB_PROCESSES}
+    return {
+        WEB_PROCESSES: f"to {' '.join(map(str, web))}\n",
+        "Caddyfile": _CADDYFILE.format(url=url, tls=tls, **values),
+    }
 
 
 def logs_credentials(caddyfile: str) -> bool:
@@ -131,17 +140,38 @@ def logs_credentials(caddyfile: str) -> bool:
     return not re.search(r"(?m)^\s*request>headers\s+delete\b", caddyfile)
 
 
-def with_log_filter(caddyfile: str) -> str:
-    """Return a Caddyfile that logs no credentials, unless somebody has changed its options."""
-    if not logs_credentials(caddyfile):
-        return caddyfile
-    return caddyfile.replace(f"{_OPTIONS}}}\n", f"{_OPTIONS}{_LOG_FILTER}}}\n", 1)
+def upgraded_caddyfile(edited: str, web_processes: str) -> str:
+    """Return an edited Caddyfile of 0.8.0 with the log's filter, and importing its addresses.
+
+    Where somebody has changed those very lines, they stay.
+    """
+    if logs_credentials(edited):
+        edited = edited.replace(f"{_OPTIONS}}}\n", f"{_OPTIONS}{_LOG_FILTER}}}\n", 1)
+    # Caddy 2.6 does not see an import in the first line of a snippet.
+    addresses, policy = f"\t{web_processes}", "\tlb_policy ip_hash\n"
+    lines = edited.splitlines(keepends=True)  # Whole lines, because one may be commented out.
+    if lines.count(addresses) == lines.count(policy) == 1:
+        lines.remove(addresses)
+        lines.insert(lines.index(policy) + 1, f"\timport {WEB_PROCESSES}\n")
+    return "".join(lines)
 
 
-def prometheus_settings(jobs: Mapping[str, Sequence[Endpoint]]) -> str:
-    """Return prometheus.yml for the targets of each job."""
-    entries = (job_entry(job, [*map(str, ends)]) for job, ends in jobs.items())
-    return _PROMETHEUS + "".join(entries) + ALERTMANAGER_JOB
+def prometheus_files(jobs: Mapping[str, list[str]]) -> dict[str, str]:
+    """Return the files in /etc/prometheus by name, for the targets of each job."""
+    groups = [{"labels": {"job": job}, "targets": targets} for job, targets in jobs.items()]
+    return {TARGETS: f"{json.dumps(groups, indent=2)}\n", "prometheus.yml": _PROMETHEUS}
+
+
+def is_edited_prometheus(text: str, jobs: Mapping[str, list[str]]) -> bool:
+    """Return whether a prometheus.yml is neither this release's, nor that of 0.8.0 for `jobs`."""
+    entries = (job_entry(job, targets) for job, targets in jobs.items())
+    released = _PROMETHEUS_HEAD + "".join(entries) + ALERTMANAGER_JOB
+    return _words(text) not in (_words(_PROMETHEUS), _words(released))
+
+
+def _words(text: str) -> list[str]:
+    """Return Prometheus's settings without comments, and in any order of jobs and targets."""
+    return sorted(re.findall(r'[^\s\[\],"]+', re.sub(r"(?m)^\s*#.*", "", text)))
 
 
 def database_setup(password: str, of_programs: Mapping[str, str] | None = None) -> str:
@@ -158,24 +188,9 @@ def connections_for(web_processes: int) -> int:
     return _OTHER_CONNECTIONS + CONNECTIONS_OF_A_WEB_PROCESS * web_processes
 
 
-def database_settings(placement: Placement, host: str = "") -> str:
-    """Return what is added to postgresql.conf. install.sh adds what depends on the machine."""
-    host, connections = host or placement.database, connections_for(len(placement.web))
-    return f"{listening_at(host)}max_connections = {connections}\n"
-
-
 def listening_at(host: str) -> str:
     """Return the line that lets other machines reach PostgreSQL."""
     return f"listen_addresses = 'localhost,{host}'\n"
-
-
-def database_address(placement: Placement, password: str) -> str:
-    """Return the address with which the operator logs in."""
-    if placement.database_url:
-        return placement.database_url
-    ends = ",".join(str(Endpoint(host, DATABASE_PORT)) for host in placement.databases)
-    options = "?target_session_attrs=read-write" if placement.standby else ""
-    return f"postgresql://quorumbook:{password}@{ends}/quorumbook{options}"
 
 
 def translation_unit(address: str, base_port: int) -> str:

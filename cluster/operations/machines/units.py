@@ -1,4 +1,8 @@
-"""The systemd unit of each program in the table."""
+"""The systemd unit of each program in the table.
+
+Each unit has its whole sandbox. With one drop-in file for all, a unit that is copied without it
+would run unconfined.
+"""
 
 from typing import Final
 
@@ -8,6 +12,7 @@ from quorumbook.cluster.operations.deploy.programs import (
     MAKER,
     PAYER,
     SIGNER,
+    WEBHOOKS,
     ProgramKind,
 )
 from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, LOCAL_HOST
@@ -34,7 +39,7 @@ _WATCHDOG: Final = """\
 WatchdogSec={}
 WatchdogSignal=SIGKILL"""
 _HIDDEN: Final = """\
-# Wallets of other programs are there, and belong to the same user as most programs.
+# Wallets and keys of other programs are there, and belong to the same user as most programs.
 InaccessiblePaths={}"""
 _ALL_HIDDEN: Final = "InaccessiblePaths=-/var/lib/quorumbook"
 _SANDBOX: Final = """
@@ -69,7 +74,7 @@ SystemCallFilter=~@privileged @resources
 _REPLACING: Final = {"DynamicUser=yes": ("User",), "Type=oneshot": ("Restart", "RestartSec")}
 """The defaults that a line rules out, beside the one of its own name."""
 
-_READS_THE_INTERNET: Final = ("web", "claimer", "scheduler", "resolver", "maker")
+_READS_THE_INTERNET: Final = ("web", "claimer", "scheduler", "resolver", "maker", "webhooks")
 _NO_SIGNER: Final = """\
 # It handles data from the internet. If a node shares its machine, it must not sign in its name.
 InaccessiblePaths=-/run/quorumbook-signer"""
@@ -88,7 +93,7 @@ InaccessiblePaths=-/var/lib/quorumbook-signer"""
 REPORTER: Final = ProgramKind(
     name="reporter",
     title="reporter of this machine's disks and settings",
-    page="on-call/lost-machines.md",
+    page="on-call/servers.md",
     command="machine report --metrics {metrics} --folder /var/lib/quorumbook-machine --json",
     port=17,
     job="quorumbook-machine",
@@ -97,7 +102,7 @@ REPORTER: Final = ProgramKind(
 SYNC: Final = ProgramKind(
     name="sync",
     title="sync of settings, quorum and certificates",
-    page="on-call/lost-machines.md",
+    page="on-call/servers.md",
     command="machine sync --json",
     unit=f"""{_AS_ROOT}
 # It also installs units, and the settings of Debian's servers and of apt.
@@ -108,14 +113,14 @@ Nice=5""",
 DUMP: Final = ProgramKind(
     name="dump",
     title="weekly dump of the database",
-    page="on-call/lost-machines.md",
+    page="on-call/servers.md",
     command="machine dump --if-due --json",
-    unit=f"{_AS_ROOT}\nTimeoutStartSec=2d\nNice=19",
+    unit=f"{_AS_ROOT}\nReadWritePaths=-/var/backups/quorumbook\nTimeoutStartSec=2d\nNice=19",
 )
 WATCH: Final = ProgramKind(
     name="database",
     title="watch over a database with a standby",
-    page="on-call/database.md",
+    page="on-call/servers.md",
     command="database watch --json",
     hung_seconds=60,
     unit=f"""{_AS_ROOT.replace("Type=oneshot", "").strip()}
@@ -136,7 +141,7 @@ RestartSec=30s
 Nice=10""",
 )
 OF_A_MACHINE: Final = (REPORTER, SYNC, WATCH, DUMP, LOAD)
-"""They look after a server that has run `join`, so `up` and `create` do not know them."""
+"""They look after a server that has run `join`, so `up` does not know them."""
 
 
 def unit_name(kind: ProgramKind, number: object = "") -> str:
@@ -156,7 +161,11 @@ def unit_text(kind: ProgramKind) -> str:
         for lines in (_DEFAULTS, _SANDBOX.splitlines())
     )
     if _ALL_HIDDEN not in own:
-        others = (f"-/var/lib/quorumbook/{one.folder}" for one in (MAKER, PAYER) if one is not kind)
+        others = (
+            f"-/var/lib/quorumbook/{one.folder}"
+            for one in (MAKER, PAYER, WEBHOOKS)
+            if one is not kind
+        )
         own.append(_HIDDEN.format(" ".join(others)))
     is_timed, after = "Type=oneshot" in own, ["network-online.target", *kind.after.split()]
     if kind.name in _READS_THE_INTERNET:
@@ -191,7 +200,7 @@ def _name(line: str) -> str:
 
 
 def _command(kind: ProgramKind) -> list[str]:
-    """Return ExecStart, and the defaults of the variables that `create` sets."""
+    """Return ExecStart, and the defaults of the variables that a launch sets."""
     lines = []
     if "{markets}" in kind.command:
         lines.append(f"Environment=MARKETS={MARKETS_FOLDER}/markets.toml")

@@ -113,9 +113,7 @@ def _check_free_space(folder: Path) -> Finding:
     if free >= DISK_FREE_WARNING:
         return Finding("disk space", "ok", found)
     status: Status = "warning" if free >= DISK_FREE_ERROR else "error"
-    return Finding(
-        "disk space", status, found, "see `A full disk` in docs/on-call/node-recovery.md"
-    )
+    return Finding("disk space", status, found, "see `A full disk` in docs/on-call/nodes.md")
 
 
 def _ms(nanoseconds: int) -> str:

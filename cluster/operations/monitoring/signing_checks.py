@@ -45,7 +45,7 @@ def check_signing(
     others = [str(file) for name in _OF_OTHERS for file in sorted(root.glob(name))]
     if others and (root / "operator.key").exists():
         problem = f"the operator's machine has keys of other machines: {', '.join(others)}"
-        advice = "see `Who has which key` in docs/exchange/deployment.md"
+        advice = "see docs/operate/keys.md"
         yield Finding("keys here", unsafe, problem, advice)
 
 

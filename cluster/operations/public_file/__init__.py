@@ -1,4 +1,4 @@
-"""Reads, writes and checks `exchange.toml`, the public file of an exchange with real money.
+"""Reads, writes and checks `exchange.toml`, the public file that describes an exchange.
 
-`exchange_file` is the entry point. `launch` sets up what the file describes.
+`exchange_file` is the entry point. `up` and `launch` set up what the file describes.
 """

@@ -9,9 +9,14 @@ from typing import Final
 
 from nacl.bindings import crypto_core_ed25519_is_valid_point
 
-from quorumbook.cluster.operations.machines.placement import checked_host, checked_url, is_address
+from quorumbook.cluster.operations.public_file.placement import (
+    checked_host,
+    checked_url,
+    is_address,
+)
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.parsing.written_durations import written_duration
+from quorumbook.cluster.runtime.venue.play_money import read_currency
 from quorumbook.contracts.addresses import checksummed, parse_address
 
 _DIGITS: Final = re.compile(r"(?:0x|sha256:)?([0-9a-f]{64})")
@@ -21,14 +26,14 @@ _RESERVED_ADDRESSES: Final = 1 << 16
 """Nobody has the key of an address below this, such as 0x0 or 0xdEaD."""
 
 
-def text(value: object) -> str:
+def text(value: object, most: int = _TEXT_MAX) -> str:
     """Return a text without spaces at its ends."""
     if not isinstance(value, str):
         raise ValueError("write one value, in quotes")  # noqa: TRY004 - the user's mistake
     if not value.strip().isprintable():
         raise ValueError("it contains an invisible character; type it again")
-    if len(value.strip()) > _TEXT_MAX:
-        raise ValueError(f"it has more than {_TEXT_MAX} characters")
+    if len(value.strip()) > most:
+        raise ValueError(f"it has more than {most} characters")
     return value.strip()
 
 
@@ -68,9 +73,10 @@ def seconds(least: int, most: int) -> Callable[[object], int]:
 
 def choice(names: Collection[str]) -> Callable[[object], str]:
     """Return what reads one of some names."""
+    spellings = {name.lower(): name for name in names}
 
     def read(value: object) -> str:
-        if (name := text(value).lower()) not in names:
+        if (name := spellings.get(text(value).lower())) is None:
             raise ValueError(f"write one of {', '.join(names)}")
         return name
 
@@ -109,7 +115,7 @@ def url(value: object) -> str:
     try:
         return checked_url(text(value))
     except DeploymentError as error:
-        raise ValueError(str(error).replace("--url", "it")) from None
+        raise ValueError(str(error)) from None
 
 
 def release(value: object) -> str:
@@ -148,3 +154,8 @@ def store(value: object) -> str:
             "write s3://BUCKET/PREFIX. The server and its key belong in the AWS_ variables"
         )
     return place
+
+
+def currency(value: object) -> str:
+    """Return the name of play money."""
+    return read_currency(text(value))

@@ -8,22 +8,23 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from ipaddress import ip_address
+from pathlib import PurePosixPath
 from typing import Final
 
-from quorumbook.cluster.operations.machines.placement import (
+from quorumbook.cluster.operations.public_file.alert_settings import NO_PAGER
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    LAUNCH_LIMITS,
+    TRIAL,
+    ExchangeFile,
+    Mistake,
+)
+from quorumbook.cluster.operations.public_file.placement import (
     DATABASE_PORT,
     PORTS,
     PROMETHEUS_PORT,
     is_address,
 )
-from quorumbook.cluster.operations.public_file.alert_settings import NO_PAGER
-from quorumbook.cluster.operations.public_file.exchange_file import (
-    DEVELOPMENT_CHAINS,
-    LAUNCH_LIMITS,
-    ExchangeFile,
-    Mistake,
-)
-from quorumbook.cluster.runtime.local.deployment import genesis_limits
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, genesis_limits
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from quorumbook.node.confirmation.late_entries import share_of
@@ -33,14 +34,16 @@ from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 _LEAST_CHALLENGE_SECONDS: Final = 600
 _MOST_USDC: Final = {"least_amount": 1_000, "least_cap": 100_000_000}
 """A larger number was probably meant as micro-USDC."""
+BACKUPS_FOLDER: Final = "/var/backups/quorumbook"
+"""The only one into which the units may write backups."""
 _OTHER_PORTS: Final = (DATABASE_PORT, PROMETHEUS_PORT, 9_093, 9_094)
 
 
 def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
     """Yield what no new exchange may have."""
-    if file.kind != "real":
-        yield "kind", 'only "real" is launched from a file. For the others, see `quorumbook up`'
-    for name in ("web", "proxy", "claimer"):
+    if file.kind == TRIAL:
+        yield "kind", 'only "real" and "play" are launched. `quorumbook up` runs a trial'
+    for name in ("web", "proxy", "claimer") if file.has_vault else ():
         hosts = file.hosts.web if name == "web" else [getattr(file.hosts, name)]
         if shared := [host for host in file.hosts.nodes if host in hosts]:
             reason = (
@@ -52,8 +55,10 @@ def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
         yield "base_port", f"the {PORTS} ports from here on include {taken[0]}, which is in use"
     yield from errors_of_administrators(file)
     yield from errors_of_limits(file)
-    if file.vault.chain_id not in DEVELOPMENT_CHAINS:
+    if file.has_real_money:
         yield from _with_real_money(file)
+    if not file.has_vault:
+        yield from _with_play_money(file)
 
 
 def errors_of_administrators(file: ExchangeFile) -> Iterator[Mistake]:
@@ -68,17 +73,27 @@ def errors_of_administrators(file: ExchangeFile) -> Iterator[Mistake]:
 
 def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:
     """Yield the part of those that `apply` could bring in later."""
-    if file.passkeys and not file.hosts.claimer:
+    if file.passkeys and file.has_vault and not file.hosts.claimer:
         yield "passkeys", "such wallets have no ETH, so they need `claimer` under [hosts]"
     if file.limits.get("resolver_quorum", 2) < 2:
         yield "limits.resolver_quorum", "one resolver could decide a result alone: write 2 or more"
-    is_short = file.limits["challenge_seconds"] < _LEAST_CHALLENGE_SECONDS
-    if is_short and file.vault.chain_id not in DEVELOPMENT_CHAINS:
+    if file.has_real_money and file.limits["challenge_seconds"] < _LEAST_CHALLENGE_SECONDS:
         reason = f"people need at least {_LEAST_CHALLENGE_SECONDS} seconds to dispute a result"
         yield "limits.challenge_seconds", reason
-    if file.vault.chain_id not in DEVELOPMENT_CHAINS:
+    if file.has_real_money:
         yield from _omissions(file)
     yield from errors_of_parlays(file)
+
+
+def _with_play_money(file: ExchangeFile) -> Iterator[Mistake]:
+    is_in_folder = file.is_on_one_server and PurePosixPath(file.backups).is_relative_to(
+        BACKUPS_FOLDER
+    )
+    if not is_in_folder and not file.backups.startswith("s3://"):
+        reason = f"write s3://BUCKET/PREFIX, or with one server {BACKUPS_FOLDER} on another disk"
+        yield "backups", reason
+    if LOCAL_HOST in file.hosts.all and not file.is_on_one_server:
+        yield "hosts.nodes", f"no other machine can reach {LOCAL_HOST}: name each server's address"
 
 
 def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
@@ -143,6 +158,8 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
             "alerts.heartbeat",
             "without it, nobody hears that the machine with the alerts is down",
         )
+    if not file.has_vault:
+        return
     if not file.late_limit:
         yield "late_limit", "with 0, withdrawals may wait for administrators after each outage"
     yield from warnings_of_parlays(file)
@@ -151,7 +168,7 @@ def warnings_of(file: ExchangeFile) -> Iterator[Mistake]:
     if file.passkeys:
         reason = (
             "whoever can change the page, such as a thief on a web server, can steal all the money "
-            "of these wallets, and they work only at this domain. See docs/exchange/passkeys.md"
+            "of these wallets, and they work only at this domain. See docs/operate/site.md"
         )
         yield "passkeys", reason
     yield from _warnings_of_database(file)
@@ -196,6 +213,8 @@ def _warnings_of_database(file: ExchangeFile) -> Iterator[Mistake]:
 def permanent_terms(file: ExchangeFile) -> list[str]:
     """Return the amounts that nobody can change after the launch, with their units."""
     vault = file.vault
+    if not file.has_vault:
+        return [f"Permanent: the currency is {file.currency}, and passkeys work only at this url."]
     return [
         f"Permanent: the smallest deposit is {vault.least_amount:,} USDC.",
         f"Permanent: the daily limit of withdrawals is at least {vault.least_cap:,} USDC.",
@@ -208,11 +227,10 @@ def errors_of_parlays(file: ExchangeFile) -> Iterator[Mistake]:
     if not file.parlays:
         return
     hosts = file.hosts
-    if (maker := hosts.maker or hosts.recorder) in {*hosts.web, hosts.proxy}:
+    if file.has_vault and (maker := hosts.maker or hosts.recorder) in {*hosts.web, hosts.proxy}:
         reason = (
             f"the house would run on the web server {maker}, where a thief could sell parlays to "
-            "users at any price. Name another server as `maker` under [hosts]. If the maker "
-            "already runs there, `launch --change` moves it"
+            "users at any price. Name another server as `maker` under [hosts]"
         )
         yield "parlays", reason
     most = genesis_limits(file.profile, file.limits)[Limit.POSITIONS_PER_ACCOUNT]

@@ -4,13 +4,13 @@ They travel with it, under the name of their setting. So no sender chooses a pat
 """
 
 from collections.abc import Iterator, Mapping
-from pathlib import Path, PurePosixPath
+from pathlib import Path, PurePath, PurePosixPath
 from tempfile import TemporaryDirectory
-from typing import Final
+from typing import Any, Final
 
-from quorumbook.cluster.operations.deploy.settings_text import dotted
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Mistake
-from quorumbook.cluster.operations.public_file.web_tables import NAMED_FILES, TEXT_FILES
+from quorumbook.cluster.operations.public_file.web_tables import NAMED_FILES, READERS, TEXT_FILES
+from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.services.web.admission.block_list import parse_entries
 from quorumbook.cluster.services.web.site.settings import site_of
 from quorumbook.config import ConfigError
@@ -27,7 +27,8 @@ def paths_in(file: ExchangeFile) -> dict[str, str]:
 
 def names_of_copies(file: ExchangeFile) -> dict[str, str]:
     """Return what each file is called on other machines, by setting."""
-    return {name: name + PurePosixPath(path).suffix[:9] for name, path in paths_in(file).items()}
+    paths = {name: PurePosixPath(path) for name, path in paths_in(file).items()}
+    return {name: name + path.suffix[:9] * (path.name != name) for name, path in paths.items()}
 
 
 def read_named_files(
@@ -83,3 +84,15 @@ def _of_site(name: str, path: str, content: bytes) -> str:
         except ConfigError as error:
             return str(error).replace(f"{folder}/", "")
     return ""
+
+
+def web_values(file: ExchangeFile, folder: PurePath) -> dict[str, Any]:
+    """Return what the file sets in `web.toml`, if the copies of its named files are in `folder`."""
+    tables = {name: dict(getattr(file, name)) for name in READERS}
+    for setting, name in names_of_copies(file).items():
+        table, _, key = setting.partition(".")
+        tables[table][key] = str(folder / name)
+    # A restore may leave the claimer out, and a web process with passkeys would then not start.
+    has_passkeys = file.passkeys and bool(file.hosts.claimer or not file.has_vault)
+    flags = {"passkeys": has_passkeys, "named_outcomes": file.named_outcomes}
+    return tables.pop("web") | {name: value for name, value in (flags | tables).items() if value}

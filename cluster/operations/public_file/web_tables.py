@@ -10,7 +10,12 @@ import msgspec
 
 from quorumbook.cluster.operations.public_file import exchange_fields as fields
 from quorumbook.cluster.services.web.countries import read_place
-from quorumbook.cluster.services.web.settings import AccessSettings, ChainSettings, RateSettings
+from quorumbook.cluster.services.web.settings import (
+    AccessSettings,
+    ChainSettings,
+    RateSettings,
+    WebSettings,
+)
 from quorumbook.cluster.services.web.site.settings import FILES, SiteSettings, site_of
 from quorumbook.config import ConfigError
 
@@ -19,11 +24,19 @@ NAMED_FILES: Final = (*TEXT_FILES, *(f"site.{name}" for name in FILES))
 """The settings whose value is the path of another file."""
 _PUBLIC_LINKS: Final = ("public_url", "explorer", "funding_url")
 """The other settings under [chain] are secret, or follow from the vault and the hosts."""
+_NOT_UNDER_WEB: Final = (
+    *("nodes", "status", "settlers", "listen", "urls", "prometheus", "authorities", "demo_port"),
+    *("key", "server_key", "database", "state", "passkeys", "named_outcomes"),
+    *("proxies", "metrics_networks"),
+    *("access", "site", "rates", "chain"),
+)
+"""These follow from the hosts, name a server's files, or have their own place in the file."""
+_TEXT_MAX: Final = 500
 
 
 def _read(table: str, name: str, kind: object, value: object) -> object:
     if isinstance(value, str):
-        value = fields.text(value)
+        value = fields.text(value, _TEXT_MAX)
     if f"{table}.{name}" in NAMED_FILES:
         path = fields.text(value)
         if not re.fullmatch(r"\w[\w ./-]*", path) or ".." in path:
@@ -32,6 +45,8 @@ def _read(table: str, name: str, kind: object, value: object) -> object:
     if name == "blocked_countries":
         places = value if isinstance(value, list) else [value]
         return sorted({read_place(fields.text(one)) for one in places})
+    if table == "web" and isinstance(value, list):
+        return [_origin(name, fields.text(entry)) for entry in value]
     try:
         if table == "site":
             site_of({name: value}, Path())
@@ -40,17 +55,27 @@ def _read(table: str, name: str, kind: object, value: object) -> object:
         raise ValueError(str(error).split("site: ", 1)[-1]) from None
 
 
+def _origin(name: str, text: str) -> str:
+    if name != "cors_origins":
+        raise ValueError("write one value, without brackets")
+    if not re.fullmatch(r"https?://[\w.:\[\]-]+/?", text, re.ASCII):
+        raise ValueError('write each origin like "https://app.example"')
+    return text
+
+
 READERS: Final[Mapping[str, Mapping[str, Callable[[object], object]]]] = {
     table: {
         one.name: partial(_read, table, one.name, one.type)
         for one in msgspec.structs.fields(settings)
         if settings is not ChainSettings or one.name in _PUBLIC_LINKS
+        if settings is not WebSettings or one.name not in _NOT_UNDER_WEB
     }
     for table, settings in (
         ("access", AccessSettings),
         ("site", SiteSettings),
         ("rates", RateSettings),
         ("chain", ChainSettings),
+        ("web", WebSettings),
     )
 }
 

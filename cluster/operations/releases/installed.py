@@ -23,5 +23,5 @@ def require_release(release: str) -> None:
         found = f"is release {own}" if own else "was not installed as a release"
         raise DeploymentError(
             f"the public file names release {release}, and this program {found}. Install the "
-            "agreed commit as docs/exchange/real-money-launch.md says, or correct the file"
+            "agreed commit as docs/start/real-money-launch.md says, or correct the file"
         )

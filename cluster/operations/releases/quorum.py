@@ -13,7 +13,9 @@ from typing import Annotated, Final
 import msgspec
 
 from quorumbook.client import Client
+from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.public_file.exchange_file import FILE as PUBLIC_FILE
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.own_key import chosen_key
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -33,6 +35,10 @@ class Quorum(msgspec.Struct, frozen=True):
     size: Size = LEAST
     revoked: frozenset[Annotated[str, msgspec.Meta(pattern=r"\A[0-9a-f]{64}\Z")]] = frozenset()
     """Public keys of former operators."""
+
+    def needed(self, file: ExchangeFile) -> int:
+        """Return how many must sign. `file` is the reader's own: play money has one operator."""
+        return 1 if file.kind == Kind.PLAY else self.size
 
     def covers(self, other: "Quorum") -> bool:
         """Return whether it is at least as strict as another one."""

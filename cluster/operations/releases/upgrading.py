@@ -61,8 +61,7 @@ def find_places(root: Path, data: Path) -> tuple[Path, Path]:
         file, data = settings / FILE, root / "var/lib/quorumbook"
     if not file.exists():
         raise DeploymentError(
-            f"there is no {file}, which names the operators. An operator gives --data. For an "
-            "exchange from `create`, `quorumbook describe` writes the file"
+            f"there is no {file}, which names the operators. An operator gives --data"
         )
     return file, data
 
@@ -166,9 +165,9 @@ class MachineUpgrade:
         statement.require_exchange(file, self.steps.deployment.cluster_id)
         quorum = self._quorum(file)
         signers = release.signers(file, quorum.revoked)
-        if len(signers) < quorum.size:
+        if len(signers) < (needed := quorum.needed(file)):
             raise DeploymentError(
-                f"{quorum.size} operators of {self._path} must sign a release. This one is signed "
+                f"{needed} operators of {self._path} must sign a release. This one is signed "
                 f"by {' and '.join(signers) or 'none of them'}"
             )
         statement.require_recent(int(self.steps.now() * 1e9))

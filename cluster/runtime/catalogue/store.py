@@ -16,6 +16,7 @@ from quorumbook.client.history.database import (
 from quorumbook.client.history.driver import read_versions
 from quorumbook.cluster.runtime.catalogue import (
     change_log,
+    gas_days,
     heartbeats,
     key_uses,
     key_wallets,
@@ -52,6 +53,7 @@ _OTHER_SCHEMAS: Final = (
     recent_prices,
     season_boundaries,
     parlay_legs,
+    gas_days,
 )
 """Modules with tables and migrations of their own, which an older program does not look at."""
 

@@ -2,11 +2,12 @@
 
 import re
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from enum import Enum
 from functools import lru_cache
 from typing import Final, NamedTuple
 
+import msgspec
 import orjson
 from blake3 import blake3
 
@@ -54,6 +55,13 @@ class CatalogueError(ValueError):
     """An entry cannot be like that; the message says why."""
 
 
+class KeptText(msgspec.Struct):
+    """A text that the column `evidence` keeps under its hash."""
+
+    price: int
+    text: str
+
+
 class Subjects(NamedTuple):
     """Identifies events and markets: after a restore, their numbers may be given to others."""
 
@@ -65,11 +73,19 @@ class Subjects(NamedTuple):
         """Return a digest of the cluster and the names; "" if there is no such thing."""
         if kind is Kind.EVENT:
             event = self.events.get(number)
-            return _digest(self.cluster, event.name) if event else ""
+            return subject_of(self.cluster, event.name) if event else ""
         market = self.markets.get(number)
         if market is None or market.event not in self.events:
             return ""
-        return _digest(self.cluster, self.events[market.event].name, market.name)
+        return subject_of(self.cluster, self.events[market.event].name, market.name)
+
+    def owns(self, kind: Kind, number: int, subject: str) -> bool:
+        """Return whether an entry's subject is this one. A placeholder keeps it once named."""
+        if subject == self.of(kind, number):
+            return True
+        market = self.markets.get(number) if kind is Kind.MARKET else None
+        event = self.events.get(market.event) if market else None
+        return event is not None and subject == subject_of(self.cluster, event.name, "")
 
     def name(self, kind: Kind, number: int) -> str:
         """Return the name in the log."""
@@ -83,7 +99,8 @@ class Subjects(NamedTuple):
 
 
 @lru_cache(maxsize=1 << 16)
-def _digest(cluster: bytes, *names: str) -> str:
+def subject_of(cluster: bytes, *names: str) -> str:
+    """Return the subject of an event by its name, or of a market by its event's and its own."""
     return blake3(cluster + "\0".join(names).encode()).hexdigest(length=16)
 
 
@@ -102,13 +119,27 @@ def read_entries(
 def entries_of(transaction: Transaction, keys: Collection[Key]) -> dict[Key, Entry]:
     """Return the entries with these kinds and numbers, whomever they are about."""
     found: dict[Key, Entry] = {}
+    for condition, values in _conditions(keys):
+        found |= read_entries(transaction, condition, values)
+    return found
+
+
+def entry_titles(transaction: Transaction, keys: Collection[Key]) -> dict[Key, str]:
+    """Return only the titles of these entries, which is much less to read."""
+    query = "SELECT kind, number, title FROM web_catalogue WHERE "
+    return {
+        (kind, number): title
+        for condition, values in _conditions(keys)
+        for kind, number, title in transaction.rows(query + condition, values)
+    }
+
+
+def _conditions(keys: Collection[Key]) -> Iterator[tuple[str, tuple[object, ...]]]:
     for kind in Kind:
         numbers = [number for its_kind, number in keys if its_kind == kind.value]
         for start in range(0, len(numbers), _NUMBERS_AT_ONCE):
             some = numbers[start : start + _NUMBERS_AT_ONCE]
-            condition = f"kind = ? AND number IN ({', '.join('?' * len(some))})"
-            found |= read_entries(transaction, condition, (kind.value, *some))
-    return found
+            yield f"kind = ? AND number IN ({', '.join('?' * len(some))})", (kind.value, *some)
 
 
 def periods_between(transaction: Transaction, lowest: int, before: int) -> set[int]:
@@ -142,7 +173,7 @@ def own_entry(
 def _is_current(entry: Entry, kind: Kind, number: int, subjects: Subjects | None) -> bool:
     if subjects is None:
         return entry["subject"] != LOST
-    return entry["subject"] == subjects.of(kind, number)
+    return subjects.owns(kind, number, entry["subject"])
 
 
 def write_entry(
@@ -220,13 +251,15 @@ def write_evidence(
 ) -> None:
     """Keep the text behind the hash of a proposal or an attestation."""
     transaction.lock("web_catalogue")
-    known = orjson.loads(
-        own_entry(transaction, Kind.MARKET, market, subjects).get("evidence") or "{}"
-    )
-    name = digest.hex()
-    if known.get(name, {}).get("price") != price:
-        known[name] = {"price": price, "text": text}
-        changes = {"evidence": orjson.dumps(known).decode()}
+    written = own_entry(transaction, Kind.MARKET, market, subjects).get("evidence", "")
+    try:
+        known = msgspec.json.decode(written, type=dict[str, KeptText])
+    except (msgspec.DecodeError, RecursionError):  # It has none, or a thief has written it.
+        known = {}
+    wanted = KeptText(price, text)
+    if known.get(digest.hex()) != wanted:
+        known[digest.hex()] = wanted
+        changes = {"evidence": msgspec.json.encode(known).decode()}
         write_entry(transaction, Kind.MARKET, market, changes, subjects, is_original=True)
 
 

@@ -10,29 +10,25 @@ from typing import Final
 import msgspec
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.runtime.catalogue.tables import KeptText
 
 RULES_PREFIX: Final = "rules:"
 """Tells their keys from those of evidence."""
 
 
-class _Kept(msgspec.Struct):
-    price: int
-    text: str
-
-
 def with_waiting_rules(entry: Mapping[str, str], text: str) -> dict[str, str]:
     """Return the change that keeps a text in a market's entry."""
-    kept = _kept(entry) | {RULES_PREFIX + rules_hash(text).hex(): _Kept(0, text)}
+    kept = _kept(entry) | {RULES_PREFIX + rules_hash(text).hex(): KeptText(0, text)}
     return {"evidence": msgspec.json.encode(kept).decode()}
 
 
 def waiting_rules(entry: Mapping[str, str], digest: bytes) -> str:
     """Return the text in a market's entry that has this hash; "" if there is none."""
-    with suppress(msgspec.MsgspecError, KeyError):  # It has none, or a thief has written it.
-        text = _kept(entry)[RULES_PREFIX + digest.hex()].text
-        return text if rules_hash(text) == digest else ""
-    return ""
+    found = _kept(entry).get(RULES_PREFIX + digest.hex())
+    return found.text if found and rules_hash(found.text) == digest else ""
 
 
-def _kept(entry: Mapping[str, str]) -> dict[str, _Kept]:
-    return msgspec.json.decode(entry.get("evidence") or "{}", type=dict[str, _Kept])
+def _kept(entry: Mapping[str, str]) -> dict[str, KeptText]:
+    with suppress(msgspec.MsgspecError, RecursionError):  # It has none, or a thief has written it.
+        return msgspec.json.decode(entry.get("evidence", ""), type=dict[str, KeptText])
+    return {}

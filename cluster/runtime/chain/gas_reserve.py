@@ -22,6 +22,8 @@ class GasReserve:
         self._began: Final = clock()
         self._spent: Final = deque[tuple[float, int]]()
         self._wei = 0
+        self.spent_wei = 0
+        """By how much the balance has fallen in all."""
         self.days = math.nan
         """At the spending of the last day; not a number before the first balance."""
 
@@ -30,6 +32,7 @@ class GasReserve:
         now = self._clock()
         if wei < self._wei:
             self._spent.append((now, self._wei - wei))
+            self.spent_wei += self._wei - wei
         while self._spent and self._spent[0][0] < now - _DAY:
             self._spent.popleft()
         seconds = min(max(now - self._began, _SHORTEST), _DAY)

@@ -48,7 +48,7 @@ from quorumbook.contracts.providers.health import Health
 from quorumbook.node.wallet.keccak import keccak
 
 LANES_SLOT: Final = 8
-"""The storage slot of the vault's balances: docs/auditors/vault-accounting.md, Storage.
+"""The storage slot of the vault's balances: docs/auditors/vault-accounting.md.
 
 A test compares the artefact.
 """

@@ -8,8 +8,9 @@ from typing import Final
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 KEY_VARIABLE: Final = "QUORUMBOOK_AS"
-_SENDING: Final = ("operator.key", "keys/stopper.key")
-_READING: Final = ("operator.key", "keys/reader.key", "keys/stopper.key")
+STAFF_KEY: Final = "staff.key"
+_SENDING: Final = ("operator.key", STAFF_KEY, "keys/stopper.key")
+_READING: Final = ("operator.key", STAFF_KEY, "keys/reader.key", "keys/stopper.key")
 
 _chosen: list[str | None] = [None]
 

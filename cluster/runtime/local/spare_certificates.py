@@ -55,6 +55,6 @@ def renew(node: Path, spares: Mapping[str, Sequence[str]], *, now: bool = False)
         else:
             raise DeploymentError(
                 f"{file} expires on {used.not_valid_after_utc.date()}, and this machine has no "
-                "later certificate: see docs/exchange/certificates.md"
+                "later certificate: see docs/operate/keys.md"
             )
     return is_renewed

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import Any, Final
 
+from quorumbook.client.history.records import PastOrder
 from quorumbook.cluster.runtime.output.history_codes import code_name, codes_of
 from quorumbook.cluster.runtime.output.times import at_text
 
@@ -61,6 +62,8 @@ def _cell(record: type[Any], name: str, value: Any) -> str:  # noqa: ANN401
         return safe_text(value)
     if name.endswith("_ns"):
         return at_text(value)[:19].replace("T", " ")  # Spreadsheets know this form of a time.
+    if record is PastOrder and name == "price" and not value:
+        return ""  # The limit is not known. Zero would say that the order has paid too much.
     codes = codes_of(record, name)
     if codes is not None:
         return code_name(codes, value) or ""

@@ -7,7 +7,7 @@ from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.runtime.output.console import price, shares, usdc
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain.terms import MarketState
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 COLUMNS = (
     "market",
@@ -135,3 +135,8 @@ def times_text(times: TimesRecord, timers: TimersRecord) -> str:
         if at_ns
     ]
     return "; ".join(parts) or "no automatic opening or closing"
+
+
+def outcome_text(outcome: int) -> str:
+    """Return YES, NO, or a price between them."""
+    return {PRICE_SCALE: "YES", 0: "NO"}.get(outcome) or price(outcome)

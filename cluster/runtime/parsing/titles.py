@@ -1,5 +1,6 @@
 """Titles of events and markets, and the short names that stand for them in the log."""
 
+from contextlib import suppress
 from typing import Final
 
 from blake3 import blake3
@@ -33,3 +34,15 @@ def log_name(title: str) -> str:
         return title
     end = f"... #{blake3(name_key(title).encode()).hexdigest(length=4)}"
     return plain_name(title).encode()[: NAME_SIZE - len(end)].decode(errors="ignore").rstrip() + end
+
+
+def is_called(text: str, name: str, title: str) -> bool:
+    """Return whether a text is the title of an event or a market, or the one that it had first."""
+    return name_key(text) == name_key(title) or name_key(name) in names_for(text)
+
+
+def names_for(text: str) -> set[str]:
+    """Return the names in the log that a title may have got."""
+    with suppress(UnicodeEncodeError):
+        return {name_key(name) for name in (text, log_name(text), log_name(plain_name(text)))}
+    return {name_key(text)}

@@ -1,6 +1,6 @@
 """The files from which settlers learn how far the backups of their machine reach.
 
-DATA/node-N/backup/progress.json   written by `backup run`, and first by `create`
+DATA/node-N/backup/progress.json   written by `backup run`, and first by `join`
 DATA/node-N/backup/skip-wait       written by `backup skip-wait`: a time in nanoseconds
 """
 

@@ -20,11 +20,13 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
 from quorumbook.cluster.runtime.local.own_key import own_key_file, substitute_advice
+from quorumbook.cluster.runtime.local.staff_folder import authorities_of, read_access
 from quorumbook.cluster.runtime.local.status import why_unserved
 from quorumbook.cluster.runtime.output.error_hints import advised
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError, reason_of
 from quorumbook.cluster.runtime.venue.votes import id_text, waiting_commands
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.terms import Role
 from quorumbook.node.protocol.refusals import Refusal
 
 _T = TypeVar("_T")
@@ -67,7 +69,7 @@ def find_access(
     data: Path, key: str = OPERATOR, *, sends: bool
 ) -> tuple[list[Address], SigningKey, Path | None]:
     """Return the nodes, the key of that name, and the authorities. Raises DeploymentError."""
-    route = _routes[-1]
+    route = _routes[-1] or _route_of_staff(data)
     is_local = False
     if route is None:
         deployment = open_deployment(data)
@@ -84,6 +86,17 @@ def find_access(
             "command on the machine that has the key"
         )
     return route.nodes, read_key(file), route.authorities
+
+
+def cluster_id_of(data: Path) -> bytes:
+    """Return the ID of the cluster that a folder is for. Raises DeploymentError."""
+    return bytes.fromhex((read_access(data) or open_deployment(data)).cluster_id)
+
+
+def _route_of_staff(data: Path) -> Route | None:
+    if (access := read_access(data)) is None:
+        return None
+    return Route([Address(*node) for node in access.nodes], authorities_of(data), None)
 
 
 def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
@@ -129,7 +142,7 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
             and advice
         ):
             raise DeploymentError(f"{error}; {advice}") from error
-        reasons = [] if _routes[-1] else why_unserved(open_deployment(data))
+        reasons = [] if _routes[-1] or read_access(data) else why_unserved(open_deployment(data))
         raise DeploymentError("; ".join([str(error), *reasons])) from error
     except ClientError as error:
         raise DeploymentError(reason_of(error)) from error
@@ -138,6 +151,8 @@ def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opene
 async def _next_step(client: Client, error: RejectedError) -> str:
     """Return what an operator has voted for, and what the next one types."""
     name, what, who = id_text(error.result), "", "Another operator"
+    if client.session.role == Role.STAFF:
+        return f"Your vote is counted. A second person must type: quorumbook confirm {name}"
     with suppress(ClientError):  # The vote is counted, whether or not this query is answered.
         for one in await waiting_commands(client):
             if one.id == name:

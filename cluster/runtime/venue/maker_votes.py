@@ -1,4 +1,4 @@
-"""The operators' votes that the exchange's own maker needs: a higher rate, and its house."""
+"""The operators' votes that the exchange's own maker needs: its name, its rate and its house."""
 
 import struct
 from typing import Final, NamedTuple
@@ -47,7 +47,23 @@ class HouseVote(NamedTuple):
         await client.admin.set_house(self.wallet, self.most_open)
 
 
-MakerVote = RateVote | HouseVote
+class NameVote(NamedTuple):
+    """A vote to name a wallet as the exchange's maker, so that it quotes what the log funds."""
+
+    wallet: bytes
+    name: str = "the maker's wallet"
+
+    @property
+    def command(self) -> tuple[int, bytes]:
+        """Its type and body, as the list of waiting votes has them."""
+        return commands.MAKER_SET, struct.pack("<20s4x", self.wallet)
+
+    async def send(self, client: Client) -> None:
+        """Vote. Raises RejectedError while other votes are missing."""
+        await client.admin.set_maker(self.wallet)
+
+
+MakerVote = RateVote | HouseVote | NameVote
 
 
 async def missing_votes(
@@ -69,6 +85,8 @@ async def missing_votes(
         owner and owner.number in await queries.rate_factors()
     ):
         votes.append(RateVote(wallet))
+    if status.rules_version >= since.STAFF and (await queries.maker()).address != wallet:
+        votes.append(NameVote(wallet))
     own = await queries.subaccounts(owner.number) if owner else []
     if house is not None and house.account in {one.account for one in own}:
         is_missing = house.most_open != open_parlays and not keeps_limit

@@ -1,4 +1,4 @@
-"""Roles for the programs that `quorumbook up` starts, and the operators of `up --protect`.
+"""Roles for the programs that `quorumbook up` starts, and the operators of `up --kind real`.
 
 DATA/keys/   operator-2.key and operator-3.key, which vote together with DATA/operator.key
 """
@@ -36,6 +36,11 @@ async def protection_of(client: Client) -> ProtectionRecord:
     if not await has_rules(client):
         return ProtectionRecord(0, complete=False)
     return await client.queries.protection()
+
+
+def is_staff(client: Client) -> bool:
+    """Return whether an open client has the key of a member of staff."""
+    return client.session.role == Role.STAFF
 
 
 async def has_rules(client: Client) -> bool:
@@ -82,7 +87,7 @@ def grant_role(root: Path, role: Role, public_key: bytes) -> None:
 def protect_cluster(deployment: Deployment, *, signed_commands: bool = False) -> None:
     """Protect a cluster whose three operators are all on this machine, unless it is protected."""
     root = deployment.root
-    read(root, lambda client: require_rules(client, "--protect"))
+    read(root, lambda client: require_rules(client, "protection"))
     if signed_commands:
         read(root, require_signing_rules)
     if not read(root, protection_of).operators:
@@ -106,7 +111,7 @@ def _known(root: Path) -> dict[bytes, KeyRecord]:
 
 
 def agree(root: Path, send: Callable[[Client], Awaitable[_T]]) -> _T:
-    """Send a command as the operator, and as those of `up --protect` while votes are missing."""
+    """Send a command as the operator, and as those of `up --kind real` while votes are missing."""
     deployment, known = open_deployment(root), _known(root)
     voters = [OPERATOR]
     for name in OTHER_OPERATORS:

@@ -15,12 +15,13 @@ from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
-from quorumbook.node.domain.event_results import winner_places
+from quorumbook.node.domain.event_results import listed_markets, winner_places
 from quorumbook.node.domain.limits import Limit
 
 _T = TypeVar("_T")
-_ID_MASK: Final = (1 << 63) - 1
+ID_MASK: Final = (1 << 63) - 1
 _PRICES: Final = frozenset({"price", "tick", "edge", "edge_tick", "reference", "band", "move"})
+_MONEY: Final = frozenset({"minimum", "fee", "collateral", "maker_budget", "liquidity"})
 _WITHOUT_PRICE: Final = frozenset({"MARKET_OPEN", "MARKET_CLOSE", "MARKET_VOID"})
 
 
@@ -71,15 +72,17 @@ async def waiting_commands(client: Client) -> list[WaitingCommand]:
     """Return the commands that wait, the oldest first."""
     quorum = (await client.queries.protection()).operators
     keys = {key.public_key: key for key in await client.queries.keys()}
+    staff = {key.number for key in keys.values() if key.role == terms.STAFF}
     grouped: dict[tuple[int, bytes], list[VoteRecord]] = defaultdict(list)
     for vote in sorted(await client.queries.votes(), key=lambda vote: vote.expiry_ns):
         grouped[vote.command, vote.body[: vote.length]].append(vote)
     found = []
     for (kind, body), votes in grouped.items():
         needed = max(quorum, int.from_bytes(body[:4], "little") if kind == commands.PROTECT else 0)
-        number = int.from_bytes(blake3(bytes([kind]) + body).digest(8)) & _ID_MASK
-        text = describe(kind, body, keys)
-        found.append(WaitingCommand(id_text(number), text, votes, max(1, needed - len(votes))))
+        number = int.from_bytes(blake3(bytes([kind]) + body).digest(8)) & ID_MASK
+        # A member of staff needs one other person, and counts for no quorum.
+        missing = 1 if any(vote.key in staff for vote in votes) else max(1, needed - len(votes))
+        found.append(WaitingCommand(id_text(number), describe(kind, body, keys), votes, missing))
     return found
 
 
@@ -113,6 +116,8 @@ def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes,
         return repr(raw.rstrip(b"\0").decode(errors="replace"))
     if field == "winners":
         return f"at places {[place + 1 for place in winner_places(raw)]}" if any(raw) else "none"
+    if field in {"markets", "withdrawn"}:
+        return str(listed_markets(raw) or "none")
     if form == "bytes":
         key = keys.get(raw)
         role = "" if key is None else f" (key {key.number}, {_name(terms.Role, key.role)})"
@@ -126,7 +131,7 @@ def _value(command: str, field: str, form: str, raw: bytes, keys: Mapping[bytes,
         return price(number)
     if field.endswith("_lots"):
         return f"{shares(number)} shares"
-    is_money = field.endswith("_value") or field in {"minimum", "fee"}
+    is_money = field.endswith("_value") or field in _MONEY
     return f"{usdc(number)} USDC" if is_money else str(number)
 
 

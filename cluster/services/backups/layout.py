@@ -6,6 +6,7 @@
     log/FIRST-LAST                committed entries, which are the same on every node
     statements/INDEX-HASH         what the replicas have signed about the log up to INDEX
     database/TIME-BLAKE3          the web tables, without pictures
+    exchange/NUMBER-BLAKE3-SIGN   exchange.toml of an exchange on one machine, and its files
     trials/BACKUP                 empty: that backup has passed a trial
     writers/FINGERPRINT           empty: nodes with that cluster key have this log
 
@@ -28,6 +29,7 @@ IDS: Final = "ids"
 LOG: Final = "log"
 STATEMENTS: Final = "statements"
 DATABASE: Final = "database"
+DESCRIPTIONS: Final = "exchange"
 TRIALS: Final = "trials"
 WRITERS: Final = "writers"
 _TIME: Final = "%Y%m%dT%H%M%S.%fZ"
@@ -35,6 +37,9 @@ FOLDER_NAME: Final = re.compile(rf"({BACKUPS}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-(\d+))
 BACKUP_NAME: Final = re.compile(FOLDER_NAME.pattern + MANIFEST_NAME)
 SEGMENT_NAME: Final = re.compile(rf"{LOG}/(\d{{20}})-(\d{{20}})")
 STATEMENTS_NAME: Final = re.compile(rf"{STATEMENTS}/(\d{{20}})-[0-9a-f]+")
+DESCRIPTION_NAME: Final = re.compile(
+    rf"{DESCRIPTIONS}/(\d{{8}})-([0-9a-f]{{64}})-((?:[0-9a-f]{{128}})?)"
+)
 TABLES_NAME: Final = re.compile(
     rf"{DATABASE}/(\d{{8}}T\d{{6}}\.\d{{6}}Z)-([0-9a-f]{{64}})(?:-([0-9a-f]{{128}}))?"
 )

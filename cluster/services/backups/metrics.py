@@ -26,7 +26,7 @@ class BackupMetrics(Collector):
         return self._schedule.trouble()
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now = self._schedule
         age = now.backup_age_seconds
         yield from gauges(

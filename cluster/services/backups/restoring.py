@@ -41,7 +41,7 @@ OPERATOR_KEY: Final = "operator.key"
 _GENESIS: Final = "genesis.bin"
 _SERVER_KEY: Final = Path("web", "server.key")
 _NOT_TAKEN: Final = ("node-*", "authority", "machines")
-"""With the keys of the first two, old nodes could join. `create --secrets` takes the third's."""
+"""With the keys of the first two, old nodes could join. The third is from `create --url`."""
 
 
 class Reached(NamedTuple):
@@ -252,7 +252,7 @@ def require_same_server_key(root: Path, secrets: dict[Path, bytes]) -> None:
     if old and any(one.read_bytes() != old for one in root.glob(f"machines/*/data/{_SERVER_KEY}")):
         raise DeploymentError(
             f"the web processes in {root} have a new server.key, so no API key would work: delete "
-            "that folder, and run `quorumbook create` again with the same --secrets"
+            "that folder, and write it again with the same --secrets"
         )
 
 

@@ -21,6 +21,7 @@ from quorumbook.cluster.runtime.service.backup_progress import (
     read_progress,
     write_progress,
 )
+from quorumbook.cluster.services.backups import description
 from quorumbook.cluster.services.backups.age import Age
 from quorumbook.cluster.services.backups.contents import TABLES_FILE, Contents
 from quorumbook.cluster.services.backups.expiry import (
@@ -110,6 +111,9 @@ class Schedule:
         self._database_job = Job("database", self._copy_tables, periods.database, periods.database)
         if database is not None:
             self.jobs.append(self._database_job)
+        self._described_at = 0
+        if (node.parent / description.FILE).exists():
+            self.jobs.append(Job("description", self._copy_description, periods.log, periods.log))
         self._backup_job = Job("backup", self._back_up_if_due, look_seconds, _RETRY_SECONDS_MAX)
         self._expiry_job = Job("expiry", self._expire, look_seconds, _RETRY_SECONDS_MAX)
         self._report_job = Job("report", self._report, _REPORT_SECONDS, 1)
@@ -263,6 +267,18 @@ class Schedule:
         if progress != before:
             write_progress(self._work, progress)
         self._reported, self._reported_copy_at = progress, copy_at
+
+    def _copy_description(self) -> None:
+        root = self._node.parent
+        files = (root / description.FILE, *root.glob("files"))
+        # The log's job comes first, because it binds the store to this cluster.
+        if (
+            self._log_job.done_at
+            and (at := max(f.stat().st_mtime_ns for f in files)) != self._described_at
+        ):
+            self.log.binding.require_in_place()
+            description.keep_description(root, self._store)
+            self._described_at = at
 
     def _copy_tables(self) -> None:
         assert self._database is not None

@@ -1,6 +1,7 @@
 """A store: the backups of one cluster, its log, and copies of its web tables."""
 
 import os
+import re
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -34,6 +35,8 @@ from quorumbook.cluster.services.backups.layout import (
     BACKUP_NAME,
     BACKUPS,
     DATABASE,
+    DESCRIPTION_NAME,
+    DESCRIPTIONS,
     FOLDER_NAME,
     IDS,
     LOG,
@@ -356,6 +359,26 @@ class Store:
         found = TABLES_NAME.fullmatch(name)
         signature = (found and found[3]) or ""
         self._require_signed(name.removesuffix(f"-{signature}"), b"", bytes.fromhex(signature))
+
+    def add_description(self, content: bytes) -> None:
+        """Add the exchange's settings, unless they are the newest already."""
+        last, digest = self._last_description(), blake3(content).hexdigest()
+        if last is None or last[2] != digest:
+            name = f"{DESCRIPTIONS}/{int(last[1]) + 1 if last else 1:08}-{digest}"
+            self.files.write(f"{name}-{self._signature(name, b'').hex()}", content)
+
+    def newest_description(self) -> bytes:
+        """Return those that were added last; nothing if there are none. Raises StoreError."""
+        if (last := self._last_description()) is None:
+            return b""
+        self._require_signed(last[0].rpartition("-")[0], b"", bytes.fromhex(last[3]))
+        parts: list[bytes] = []
+        self.check(last[0], last[2], parts.append)
+        return b"".join(parts)
+
+    def _last_description(self) -> re.Match[str] | None:
+        found = (DESCRIPTION_NAME.fullmatch(file.name) for file in self.files.below(DESCRIPTIONS))
+        return max(filter(None, found), key=lambda name: name[0], default=None)
 
     def trials(self) -> dict[str, int]:
         """Return when backups last passed a trial, by their folders."""

@@ -18,6 +18,7 @@ from quorumbook.client.history.database import (
     open_database,
 )
 from quorumbook.cluster.runtime.catalogue import (
+    gas_days,
     key_wallets,
     member_tables,
     moderation_tables,
@@ -48,6 +49,7 @@ _OTHER_SCHEMAS: Final = (
     moderation_tables,
     member_tables,
     season_boundaries,
+    gas_days,
 )
 """Modules with tables and migrations of their own, which a database may lack."""
 _ROWS: Final = 200

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import add
 from typing import Final
 
 import structlog
@@ -18,6 +19,7 @@ from quorumbook.client.history.revenue import (
     is_summed,
 )
 from quorumbook.cluster.services.history.accounting import Accounting
+from quorumbook.cluster.services.history.batch import Batch
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 _FILL: Final = int(EntryType.FILL)
@@ -27,7 +29,7 @@ _Sums = dict[tuple[int, ...], list[int]]
 _log = structlog.get_logger()
 
 
-def add_entries(transaction: Transaction, accounting: Accounting) -> None:
+def add_entries(batch: Batch, accounting: Accounting) -> None:
     """Add the entries that are being written."""
     markets: _Sums = {}
     accounts: _Sums = {}
@@ -50,23 +52,21 @@ def add_entries(transaction: Transaction, accounting: Accounting) -> None:
             own[0] += 1
         elif kind == _RECEIVED:
             sums[_REBATES if order_id else _CREDITED if market else _CREDITED_OTHER] += amount
-    _add(transaction, "history_market_days", ("market", "day_ns"), MARKET_SUMS, markets)
-    _add(
-        transaction, "history_account_days", ("market", "day_ns", "account"), ACCOUNT_SUMS, accounts
-    )
+    _add(batch, "history_market_days", ("market", "day_ns"), MARKET_SUMS, markets)
+    _add(batch, "history_account_days", ("market", "day_ns", "account"), ACCOUNT_SUMS, accounts)
 
 
 def _add(
-    transaction: Transaction, table: str, key: tuple[str, ...], names: tuple[str, ...], sums: _Sums
+    batch: Batch, table: str, key: tuple[str, ...], names: tuple[str, ...], sums: _Sums
 ) -> None:
     totals: _Sums = {}
-    for (_, *rest), values in sums.items():
-        before = totals.get((ALL, *rest), [0] * len(values))
-        totals[ALL, *rest] = [one + other for one, other in zip(before, values, strict=True)]
+    for place, values in sums.items():
+        of_all = (ALL, *place[1:])
+        before = totals.get(of_all)
+        totals[of_all] = values if before is None else [*map(add, before, values)]
     rows = [(*place, *values) for place, values in (sums | totals).items()]
-    if rows:
-        changes = {name: f"{table}.{name} + excluded.{name}" for name in names}
-        transaction.upsert(table, (*key, *names), rows, key=key, changes=changes)
+    changes = {name: f"{table}.{name} + excluded.{name}" for name in names}
+    batch.upsert(table, (*key, *names), rows, key=key, changes=changes)
 
 
 def mark_summed(transaction: Transaction, events: int, stamp_ns: int) -> None:

@@ -7,16 +7,17 @@ there are no objects for single events.
 from __future__ import annotations
 
 from collections.abc import Callable
+from struct import Struct
 from typing import Final, NamedTuple
 
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.formats import events as formats
-from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS
 from quorumbook.client.history.records import EntryType, OrderState, PastLeg
 from quorumbook.client.names import text_of
 from quorumbook.cluster.services.history.accounting import Accounting, Event
+from quorumbook.cluster.services.history.batch import Batch
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain import vault_events
 from quorumbook.node.domain.events import PARLAY_CHANGED_SIZE
@@ -31,6 +32,11 @@ from quorumbook.node.domain.terms import (
     ParlayState,
 )
 
+_KIND: Final = Struct("<ih")
+# Most private events rest or close an order. So each is first read as such, with its header.
+_AS_ORDER: Final = Struct("<ihxxqii8xqqqiiqh")
+_PADDING: Final = bytes(_AS_ORDER.size)
+"""Behind the last event, which may be shorter."""
 MINUTE_NS: Final = 60 * 10**9
 HOUR_NS: Final = 60 * MINUTE_NS
 
@@ -72,6 +78,8 @@ class EventRows:
         """Of the subaccounts."""
         self.markets: dict[int, Market] = {}
         self._of_event: dict[int, list[int]] = {}
+        self._left_out = 0
+        """One bit for each eliminated outcome, which the next conversion or merge leaves out."""
         self.orders: dict[int, OrderRow] = {}
         self.trades: list[tuple[int, ...]] = []
         self.candles: dict[tuple[int, int, int], Candle] = {}
@@ -88,6 +96,7 @@ class EventRows:
             layout.DEPOSITED: self._deposited,
             layout.SETS_CHANGED: self._sets_changed,
             layout.REDEEMED: self._redeemed,
+            layout.OUTCOMES_LEFT_OUT: self._outcomes_left_out,
             layout.CONVERTED: self._converted,
             layout.OUTCOMES_MERGED: self._outcomes_merged,
             layout.TRANSFERRED: self._transferred,
@@ -103,23 +112,24 @@ class EventRows:
         size, offset, last_index = len(frames), 0, 0
         accounting, orders = self.accounting, self.orders
         offers = accounting.offers
-        header = formats.HEADER.unpack_from
-        rested, closed = formats.ORDER_RESTED.unpack_from, formats.ORDER_CLOSED.unpack_from
+        frames, read = frames + _PADDING, _AS_ORDER.unpack_from
         while offset < size:
-            length, kind, log_index, ordinal, account, _, stamp_ns = header(frames, offset)
+            (
+                length, kind, log_index, ordinal, account, stamp_ns,
+                order_id, own_id, market, detail, leaves, intent,
+            ) = read(frames, offset)  # fmt: skip
             if log_index != last_index:
                 accounting.end_group()
                 last_index = log_index
             start = offset
             offset += length
             if kind == layout.ORDER_RESTED:
-                order_id, own_id, market, price, leaves, intent = rested(frames, start)
-                order = orders.get(order_id)
+                order, price = orders.get(order_id), detail
                 if order is None:
                     orders[order_id] = [
-                        *(account, order_id, own_id, market, intent, price, leaves),
-                        *(0, 0, 0, _OPEN, 0, stamp_ns, stamp_ns),
-                    ]
+                        account, order_id, own_id, market, intent, price, leaves,
+                        0, 0, 0, _OPEN, 0, stamp_ns, stamp_ns,
+                    ]  # fmt: skip
                 else:
                     order[_AT_INTENT : _AT_LEAVES + 1] = intent, price, leaves
                     order[_AT_STATE] = _OPEN
@@ -127,13 +137,12 @@ class EventRows:
                 if intent in _SALES and self.is_net(account):
                     accounting.offer(account, market, order_id, intent, leaves)
             elif kind == layout.ORDER_CLOSED:
-                order_id, own_id, market, reason, leaves = closed(frames, start)
-                order = orders.get(order_id)
+                order, reason = orders.get(order_id), detail
                 if order is None:
                     orders[order_id] = [
-                        *(account, order_id, own_id, market, 0, 0, leaves),
-                        *(0, 0, 0, _ENDED, reason, stamp_ns, stamp_ns),
-                    ]
+                        account, order_id, own_id, market, 0, 0, leaves,
+                        0, 0, 0, _ENDED, reason, stamp_ns, stamp_ns,
+                    ]  # fmt: skip
                 else:
                     order[_AT_LEAVES] = leaves
                     order[_AT_STATE], order[_AT_REASON], order[_AT_CHANGED] = (
@@ -183,10 +192,12 @@ class EventRows:
         fill_id: int,
         fee: int,
         intent: int,
+        limit: int,
         liquidity: int,
     ) -> None:
         order = self._order(account, order_id, own_id, market, event.stamp_ns)
         order[_AT_INTENT] = intent
+        order[_AT_PRICE] = limit or order[_AT_PRICE]
         order[_AT_LEAVES] = leaves
         order[_AT_FILLED] += lots
         order[_AT_VALUE] += price * lots
@@ -235,18 +246,28 @@ class EventRows:
     def _redeemed(self, event: Event, account: int, frames: bytes, start: int) -> None:
         self.accounting.redeem(event, account, *formats.REDEEMED.unpack_from(frames, start))
 
+    def _outcomes_left_out(self, _: Event, __: int, frames: bytes, start: int) -> None:
+        _number, bits = formats.OUTCOMES_LEFT_OUT.unpack_from(frames, start)
+        self._left_out = int.from_bytes(bits, "little")
+
     def _converted(self, event: Event, account: int, frames: bytes, start: int) -> None:
         number, lots, cash, _, bits = formats.CONVERTED.unpack_from(frames, start)
         chosen = int.from_bytes(bits, "little")
-        markets = self._markets_of(number, event.log_index)
-        named = [market for place, market in enumerate(markets) if chosen >> place & 1]
-        others = [market for place, market in enumerate(markets) if not chosen >> place & 1]
+        markets = self._remaining_outcomes(number, event.log_index)
+        named = [market for place, market in markets.items() if chosen >> place & 1]
+        others = [market for place, market in markets.items() if not chosen >> place & 1]
         self.accounting.convert(event, account, named, others, lots, cash)
 
     def _outcomes_merged(self, event: Event, account: int, frames: bytes, start: int) -> None:
         number, lots, _ = formats.OUTCOMES_MERGED.unpack_from(frames, start)
-        markets = self._markets_of(number, event.log_index)
-        self.accounting.merge_outcomes(event, account, markets, lots)
+        markets = self._remaining_outcomes(number, event.log_index)
+        self.accounting.merge_outcomes(event, account, list(markets.values()), lots)
+
+    def _remaining_outcomes(self, event: int, log_index: int) -> dict[int, int]:
+        """Return the markets that a conversion or a merge changes, by their place in the event."""
+        left_out, self._left_out = self._left_out, 0
+        markets = enumerate(self._markets_of(event, log_index))
+        return {place: market for place, market in markets if not left_out >> place & 1}
 
     def _markets_of(self, event: int, log_index: int) -> list[int]:
         """Return the markets that an event had at a log index, in their order."""
@@ -280,12 +301,14 @@ class EventRows:
     def take_public(self, frames: bytes) -> None:
         """Take events of markets. Of a parlay, only its trades and its final price are kept."""
         size, offset, header = len(frames), 0, formats.HEADER.unpack_from
+        read_kind = _KIND.unpack_from
         while offset < size:
-            length, kind, log_index, ordinal, market, _, stamp_ns = header(frames, offset)
+            length, kind = read_kind(frames, offset)
             start = offset
             offset += length
             if kind == layout.DEPTH:
                 continue  # The log has it: see `history_books`.
+            _, _, log_index, ordinal, market, _, stamp_ns = header(frames, start)
             if kind == layout.FILL:
                 fields = formats.FILL.unpack_from(frames, start)
                 fill_id, price, match, lots, side, maker, taker = fields
@@ -387,7 +410,7 @@ class ParlayRows:
         if one.account == account and one.state not in _NOT_BOUGHT:
             self._changed[one.parlay] = one
 
-    def write(self, transaction: Transaction) -> None:
+    def write(self, batch: Batch) -> None:
         """Write what has changed, and forget it."""
         if not self._changed:
             return
@@ -401,6 +424,6 @@ class ParlayRows:
                 (*key, leg.market, one.placed_ns, int(leg.is_yes), leg.price, int(leg.result))
                 for leg in one.legs
             ]
-        transaction.upsert(PARLAYS, PARLAY_COLUMNS, parlays, key=PARLAY_COLUMNS[:2])
-        transaction.upsert(LEGS, PastLeg._fields, legs, key=PastLeg._fields[:3])
+        batch.upsert(PARLAYS, PARLAY_COLUMNS, parlays, key=PARLAY_COLUMNS[:2])
+        batch.upsert(LEGS, PastLeg._fields, legs, key=PastLeg._fields[:3])
         self._changed.clear()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Iterator
+from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from struct import Struct
 from typing import Final
@@ -55,6 +56,8 @@ class Following:
         self._held = {VENUE: b"", EXECUTIONS: b""}
         self._whole = {feed: one.complete_index for feed, one in writer.positions.items()}
         """Up to here all events of a feed have come."""
+        self._writing: asyncio.Task[None] | None = None
+        """Ends with the transaction that has begun last."""
 
     async def run(self, connection: Connection) -> None:
         """Follow until something fails, or until `connection` has ended.
@@ -72,7 +75,16 @@ class Following:
                     await self._begin(EXECUTIONS)
                     self._progress.has_gap = False
                 await self._turn(connection)
+        except Exception:
+            # The next attempt must begin where the database stays.
+            with suppress(Exception):
+                await self._await_writing()
+            raise
+        else:
+            await self._await_writing()
         finally:
+            if self._writing is not None:
+                self._writing.cancel()
             for stream in self._streams.values():
                 stream.close()
 
@@ -119,14 +131,12 @@ class Following:
                 ready[feed] = self._take_whole(feed, new[feed], applied)
         # Before the database is asked, which may not answer for long.
         self._progress.advance(max(applied, self._newest()), self._progress.recorded_index)
-        before = self._progress.events
-        await self._write(ready)
-        self._progress.advance(
-            max(applied, self._newest()), min(self._whole[feed] for feed in self._streams)
-        )
+        events = await self._write(ready)
         if any(self._held.values()) or not all(one.is_empty for one in self._streams.values()):
-            self._news.set()
-        is_busy = self._progress.events - before > BUSY_EVENTS * (began - self._last_turn)
+            self._news.set()  # These are decoded while the database writes.
+        else:
+            await self._await_writing()
+        is_busy = events > BUSY_EVENTS * (began - self._last_turn)
         pause, self._last_turn = BUSY_PAUSE_SECONDS if is_busy else PAUSE_SECONDS, began
         await asyncio.sleep(max(0.0, pause - (time.monotonic() - began)))
 
@@ -186,22 +196,38 @@ class Following:
         self._confirmed_at = now
         return time.time_ns() - int(stream.freshness.age_seconds * 1e9)
 
-    async def _write(self, ready: dict[int, bytes]) -> None:
-        positions = self._writer.positions
-        is_new = any(self._whole[feed] > positions[feed].complete_index for feed in ready)
+    async def _write(self, ready: dict[int, bytes]) -> int:
+        """Begin a transaction if there is news, and return the number of its events."""
+        writer, progress = self._writer, self._progress
+        before, whole = writer.positions, min(self._whole[feed] for feed in self._streams)
+        is_new = any(self._whole[feed] > before[feed].complete_index for feed in ready)
         confirmed_ns = self._confirmation()
         if not is_new and not any(ready.values()) and not confirmed_ns:
-            return
-        before = sum(one.events for one in positions.values())
-        await asyncio.to_thread(self._writer.write, ready, dict(self._whole), confirmed_ns)
-        written = self._writer.positions.values()
+            await self._await_writing()
+            progress.advance(self._newest(), whole)
+            return 0
+        begun = await asyncio.to_thread(writer.begin_write, ready, dict(self._whole), confirmed_ns)
+        await self._await_writing()
+        after = writer.positions.values()
+        events = sum(one.events for one in after) - sum(one.events for one in before.values())
+        newest_ns = max(one.stamp_ns for one in after)
+        self._writing = asyncio.create_task(self._count(begun, events, whole, newest_ns))
+        return events
+
+    async def _count(self, begun: Future[None], events: int, whole: int, newest_ns: int) -> None:
+        """Report a transaction as progress once it has been committed, and not before."""
+        await asyncio.wrap_future(begun)
         progress = self._progress
-        progress.events += sum(one.events for one in written) - before
+        progress.events += events
         progress.transactions += 1
         progress.trouble = ""
-        if any(ready.values()):
-            newest_ns = max(one.stamp_ns for one in written)
+        if events:
             progress.delay_seconds = max(0.0, (time.time_ns() - newest_ns) / 1e9)
+        progress.advance(self._newest(), whole)
+
+    async def _await_writing(self) -> None:
+        if self._writing is not None:
+            await self._writing
 
 
 def _last_index(frames: bytes) -> int:

@@ -35,7 +35,7 @@ class RecorderMetrics(Collector):
         )
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now = self._progress
         yield from gauges(
             PREFIX,
@@ -68,7 +68,7 @@ class PublisherMetrics(Collector):
         return self._progress.trouble or _lateness(self._progress.lag_seconds)
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now = self._progress
         yield from gauges(
             PREFIX,

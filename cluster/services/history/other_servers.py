@@ -122,7 +122,7 @@ def _identifier(transaction: Transaction, server: str) -> str:
     if found is None:
         raise DeploymentError(
             f"the database has no server {server!r}: create it with CREATE SERVER, as "
-            "docs/exchange/history.md shows"
+            "docs/operate/history.md shows"
         )
     if transaction.row("SELECT 1 FROM pg_extension WHERE extname = 'dblink'") is None:
         raise DeploymentError("the database lacks an extension: CREATE EXTENSION dblink")

@@ -3,6 +3,8 @@
 A file is written as a hidden draft. Then the position is saved with that file's name, and then the
 draft is renamed. After a kill, a draft that the position names is renamed, and any other is
 deleted. Finished files are never read again, so others may move or delete them.
+
+That is why the position does not come from the names of the files.
 """
 
 from pathlib import Path

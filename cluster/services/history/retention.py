@@ -37,6 +37,7 @@ from quorumbook.cluster.services.history.partitions import (
     require_beginning,
 )
 from quorumbook.cluster.services.history.saved_books import save_books_once
+from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.protocol.event_routes import event_count
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 
@@ -198,6 +199,12 @@ def _note_removal(transaction: Transaction, before_ns: int, ends: list[_End]) ->
     transaction.execute("INSERT INTO history_removed VALUES (?, ?)", (before_ns, last))
     rows = [(one.feed, one.log_index) for one in ends]
     transaction.upsert("history_removed_feeds", ("feed", "log_index"), rows, key=("feed",))
+    if transaction.has_table("history_pair_markets"):  # Only the order of open markets needs it.
+        transaction.execute(
+            "DELETE FROM history_pair_markets WHERE market IN (SELECT market "
+            "FROM history_market_states WHERE state IN (?, ?) AND stamp_ns < ?)",
+            (int(MarketState.RESOLVED), int(MarketState.VOIDED), before_ns),
+        )
 
 
 def _remove_ended_orders(database: Database, before_ns: int) -> None:

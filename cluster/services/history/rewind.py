@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client import SubscriptionRefusedError
 from quorumbook.client.event_types.events import iterate_events
+from quorumbook.client.history.activity import TABLES as ACTIVITY
 from quorumbook.client.history.database import (
     MAINTENANCE_LIMITS,
     Claim,
@@ -55,6 +56,7 @@ _TABLES: Final = (
     "history_removed_feeds",
     *SUMS,
     *TOTALS,
+    *ACTIVITY,
     *PARLAYS,
     PROPOSALS,
 )

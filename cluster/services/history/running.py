@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import sys
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 import structlog
 
@@ -21,6 +22,9 @@ from quorumbook.cluster.services.history.recorder import Recorder
 if TYPE_CHECKING:
     from quorumbook.cluster.services.history.nats_connection import NatsOptions
 
+_SWITCH_SECONDS: Final = 0.0002
+"""After each answer of the database, the writing thread waits so long for the one that decodes.
+With Python's 5 ms, the database would be idle for much of a transaction."""
 _log = structlog.get_logger()
 
 
@@ -29,6 +33,7 @@ async def run(source: Source, address: str, metrics: Address | None) -> None:
 
     Raises OSError, and DatabaseError if the database is set up wrongly.
     """
+    sys.setswitchinterval(_SWITCH_SECONDS)
     recorder = Recorder(address, source.reader)
     await until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
     _log.info("history_stopped", log_index=recorder.progress.recorded_index)

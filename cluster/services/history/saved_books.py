@@ -10,7 +10,6 @@ from typing import Final
 from quorumbook.client.history.books import ALL_MARKETS, Levels, pack_levels, unpack_levels
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.event_log import WHOLE_ENTRY, frames_after
-from quorumbook.client.history.paging import in_lists
 from quorumbook.node.domain.events import DEPTH
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.messages import MARKET_DATA
@@ -72,11 +71,10 @@ def _saved(
     transaction: Transaction, markets: Sequence[int], last: Sequence[int]
 ) -> Iterator[tuple[int, Levels]]:
     """Yield each market with its last saved depth up to a position."""
-    for places, some in in_lists(markets, "(?)"):
-        for market, packed in transaction.rows(
-            "SELECT v.column1, (SELECT levels FROM history_books WHERE market = v.column1 "  # noqa: S608 - only placeholders
-            "AND (log_index, ordinal) <= (?, ?) ORDER BY log_index DESC, ordinal DESC LIMIT 1) "
-            f"FROM (VALUES {places}) AS v",
-            (*last, *some),
-        ):
-            yield market, unpack_levels(packed or b"")
+    for market, packed in transaction.rows_for_each(
+        "v.column1, (SELECT levels FROM history_books WHERE market = v.column1 "
+        "AND (log_index, ordinal) <= (v.column2, v.column3) "
+        "ORDER BY log_index DESC, ordinal DESC LIMIT 1)",
+        [(market, *last) for market in markets],
+    ):
+        yield market, unpack_levels(packed or b"")

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
-from itertools import chain
+from functools import partial
 from typing import Final
 
 import structlog
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
-from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS
 from quorumbook.client.history.totals import NEVER, TABLES, totaled_events
 from quorumbook.cluster.services.history.accounting import Accounting, Entry
+from quorumbook.cluster.services.history.batch import Batch
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 _FILL: Final = int(EntryType.FILL)
@@ -31,26 +31,20 @@ _log = structlog.get_logger()
 
 
 def add_to_totals(
-    transaction: Transaction,
-    accounting: Accounting,
-    owners: Mapping[int, int],
-    events: int,
-    counted: Counted | None = None,
+    batch: Batch, accounting: Accounting, owners: Mapping[int, int], events: int, counted: Counted
 ) -> None:
     """Add the entries that are being written. `owners` has the owner of each subaccount.
 
-    Call it before `add_entries`, which marks the profit of the positions as summed. A caller that
-    keeps `counted` saves a query, and must forget it if a transaction fails.
+    Call it before `add_entries`, which marks the profit of the positions as summed. `counted` saves
+    queries, and the caller must forget it if a transaction fails.
     """
     fills = [entry for entry in accounting.entries if entry[5] == _FILL]
-    _add_results(transaction, accounting, fills, events)
-    if fills:
-        _count_users(transaction, fills, owners, set() if counted is None else counted)
+    _add_results(batch, accounting, fills, events)
+    if active := _newly_active(fills, owners, counted):
+        batch.add(partial(_count_users, active))
 
 
-def _add_results(
-    transaction: Transaction, accounting: Accounting, fills: Sequence[Entry], events: int
-) -> None:
+def _add_results(batch: Batch, accounting: Accounting, fills: Sequence[Entry], events: int) -> None:
     changes: defaultdict[int, list[int]] = defaultdict(lambda: [0, 0, 0])
     for account, market in accounting.changed_positions:
         position = accounting.positions[account, market]
@@ -63,7 +57,7 @@ def _add_results(
         change[2] += fee
     if changes:
         table = "history_account_totals"
-        transaction.upsert(
+        batch.upsert(
             table,
             ("account", *_RESULTS, "events"),
             [(account, *change, events) for account, change in changes.items()],
@@ -72,10 +66,8 @@ def _add_results(
         )
 
 
-def _count_users(
-    transaction: Transaction, fills: Sequence[Entry], owners: Mapping[int, int], counted: Counted
-) -> None:
-    """Count each owner's first fill of a day, in its market and in all."""
+def _newly_active(fills: Sequence[Entry], owners: Mapping[int, int], counted: Counted) -> Counted:
+    """Return the days, owners and markets of fills that `counted` lacks, and add them to it."""
     active = {
         (entry[1] - entry[1] % DAY_NS, owners.get(entry[0], entry[0]), min(entry[6], ALL_PARLAYS))
         for entry in fills
@@ -85,7 +77,12 @@ def _count_users(
     if len(counted) > _COUNTED_MOST:
         counted.clear()
     counted |= active
-    last = _last_days(transaction, sorted({(owner, market) for _, owner, market in active}))
+    return active
+
+
+def _count_users(active: Counted, transaction: Transaction) -> None:
+    """Count each owner's first fill of a day, in its market and in all."""
+    last = _last_days(transaction, [*{(owner, market) for _, owner, market in active}])
     newer: dict[tuple[int, int], int] = {}
     counts: Counter[tuple[int, int, int]] = Counter()
     for day, owner, market in sorted(active):
@@ -111,17 +108,13 @@ def _last_days(
     transaction: Transaction, pairs: Sequence[tuple[int, int]]
 ) -> dict[tuple[int, int], int]:
     """Return the day of the last fill for those pairs of owner and market that have had one."""
-    return {
-        (owner, market): day
-        for places, some in in_lists(pairs, "(?, ?)")
-        for owner, market, day in transaction.rows(
-            # Not a join: with old statistics, PostgreSQL could read the whole table for that.
-            "SELECT v.column1, v.column2, (SELECT day_ns FROM history_last_fills "  # noqa: S608 - only placeholders
-            f"WHERE owner = v.column1 AND market = v.column2) FROM (VALUES {places}) AS v",
-            [*chain.from_iterable(some)],
-        )
-        if day is not None
-    }
+    found = transaction.rows_for_each(
+        # Not a join: with old statistics, PostgreSQL could read the whole table for that.
+        "v.column1, v.column2, (SELECT day_ns FROM history_last_fills "
+        "WHERE owner = v.column1 AND market = v.column2)",
+        pairs,
+    )
+    return {(owner, market): day for owner, market, day in found if day is not None}
 
 
 def mark_totaled(transaction: Transaction, events: int, stamp_ns: int) -> None:

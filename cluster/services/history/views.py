@@ -152,15 +152,15 @@ DISPOSALS: Final = (
 LEADERS: Final = (
     Column("account", "account"),
     Column("profit, USDC", "profit", usdc),
-    Column("volume, USDC", "volume", usdc),
+    Column("money traded, USDC", "volume", usdc),
     Column("fees, USDC", "fees", usdc),
 )
 MARKETS: Final = (
     MARKET,
-    Column("name", "name"),
+    Column("name", "title"),
     Column("state", "state"),
-    Column("shares", "lots", shares),
-    Column("volume, USDC", "value", usdc),
+    Column("volume, USDC", "volume", usdc),
     Column("trades", "trades"),
     Column("open interest", "open_interest", shares),
 )
+"""For a `MarketSummary` with `title` and `volume` added to its fields."""

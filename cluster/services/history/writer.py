@@ -1,8 +1,16 @@
-"""Writes events into the database: all that belongs together in one transaction."""
+"""Writes events into the database: all that belongs together in one transaction.
+
+Events are first decoded into a batch of statements, which needs only memory. So the next events can
+be decoded while the database works on a batch. Each transaction checks that the database is exactly
+where its events begin, so that none is ever recorded twice, out of order or not at all.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
+from functools import partial
 from itertools import islice
 from struct import Struct
 from typing import Any, Final, NamedTuple
@@ -11,15 +19,28 @@ from quorumbook.client.history import proposals
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import pack_frames
+from quorumbook.client.history.moved_months import local_orders
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
 from quorumbook.cluster.runtime.venue.position_cost import Position
 from quorumbook.cluster.services.history.accounting import Accounting, Balance
+from quorumbook.cluster.services.history.activity import (
+    add_activity,
+    add_orders,
+    catch_up_activity,
+    mark_activity,
+)
+from quorumbook.cluster.services.history.batch import Batch
 from quorumbook.cluster.services.history.binding import create_tables
 from quorumbook.cluster.services.history.daily_sums import add_entries, catch_up, mark_summed
 from quorumbook.cluster.services.history.day_candles import CANDLE_COLUMNS, DayCandles
-from quorumbook.cluster.services.history.event_rows import ORDER_COLUMNS, EventRows, Market
+from quorumbook.cluster.services.history.event_rows import (
+    ORDER_COLUMNS,
+    EventRows,
+    Market,
+    OrderRow,
+)
 from quorumbook.cluster.services.history.expiry import expire_orders
 from quorumbook.cluster.services.history.partitions import Month, Partitions, partition_of
 from quorumbook.cluster.services.history.saved_books import save_books
@@ -55,6 +76,9 @@ class StreamPosition(NamedTuple):
     stamp_ns: int = 0
 
 
+Positions = dict[int, StreamPosition]
+
+
 class OtherRecorderError(Exception):
     """Another recorder has written since: what is in memory is out of date."""
 
@@ -84,6 +108,7 @@ class HistoryWriter:
         create_tables(database)
         catch_up(database)
         catch_up_totals(database)
+        catch_up_activity(database)
         self._database = database
         self._accounting = Accounting(self._load_balance, self._load_position)
         self._rows = EventRows(self._accounting)
@@ -92,12 +117,18 @@ class HistoryWriter:
         self._log_rows: dict[int, _LogRow] = {}
         self._counted: Counted = set()
         self._loading: Transaction | None = None
+        self._end_of_decoding = ExitStack()
+        self._thread = ThreadPoolExecutor(1, "history writer")
+        self._writing: Future[None] | None = None
         self._knows_all = False
         """Whether all balances and positions are in memory: what is not there does not exist."""
         self._highest_account = 0
         """No account with a higher number has a balance or a position in the database."""
+        self._highest_order: int | None = None
+        """No recorded order has a higher ID. It is unknown until a new order has come."""
         with database.transaction(read_only=True) as transaction:
             self.positions = _read_positions(transaction)
+            """How far each feed is, with the events of a write that has only begun."""
             self._books_events = self._load(transaction)
 
     def _load(self, transaction: Transaction) -> int:
@@ -150,52 +181,61 @@ class HistoryWriter:
         at which there was no more market data. Raises OtherRecorderError, and DatabaseError: then
         nothing was written.
         """
-        with self._database.transaction() as transaction:
-            self._lock(transaction)
-            self._loading = transaction
-            positions = dict(self.positions)
-            for feed in FEEDS:
-                new = frames.get(feed, b"")
-                if new:
-                    self._take(transaction, feed, new)
-                positions[feed] = _moved(positions[feed], new, complete.get(feed, 0))
-            private = positions[EXECUTIONS]
-            self._write_rows(transaction, private.events)
-            self._save_books(transaction, positions[MARKET_DATA])
-            changed = [
-                (feed, *position)
-                for feed, position in positions.items()
-                if position != self.positions[feed]
-            ]
-            transaction.upsert("history_streams", _STREAM_COLUMNS, changed, key=("feed",))
-            if frames.get(EXECUTIONS):
-                mark_summed(transaction, private.events, private.stamp_ns)
-                mark_totaled(transaction, private.events, private.stamp_ns)
-            new_events = private.events - self.positions[EXECUTIONS].events
-            expire_orders(transaction, private.stamp_ns, new_events)
-            if confirmed_ns:
-                update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
-        self.positions = positions
-        self._loading = None
-        self._forget()
+        self._commit(self._decode(frames, complete, confirmed_ns))
+
+    def begin_write(
+        self, frames: dict[int, bytes], complete: dict[int, int], confirmed_ns: int = 0
+    ) -> Future[None]:
+        """Do the same, but return as soon as another thread has begun with the transaction.
+
+        The future gets the error of that transaction, and every later write raises it too.
+        """
+        batch = self._decode(frames, complete, confirmed_ns)
+        self._writing = self._thread.submit(self._commit, batch)
+        return self._writing
 
     def limit_complete(self, log_index: int) -> None:
         """Count no feed as complete after a log index."""
+        self._await_writing()
         if any(one.complete_index > log_index for one in self.positions.values()):
             with self._database.transaction() as transaction:
-                self._lock(transaction)
+                _lock(self.positions, transaction)
                 transaction.execute(
                     "UPDATE history_streams SET complete_index = ? WHERE complete_index > ?",
                     (log_index, log_index),
                 )
                 self.positions = _read_positions(transaction)
 
-    def _lock(self, transaction: Transaction) -> None:
-        transaction.lock("history")
-        if _read_positions(transaction) != self.positions:
-            raise OtherRecorderError("another recorder has written, or the database was restored")
+    def _await_writing(self) -> None:
+        if self._writing is not None:
+            self._writing.result()
 
-    def _take(self, transaction: Transaction, feed: int, frames: bytes) -> None:
+    def _commit(self, batch: Batch) -> None:
+        with self._database.transaction() as transaction:
+            batch.run(transaction)
+
+    def _decode(
+        self, frames: dict[int, bytes], complete: dict[int, int], confirmed_ns: int
+    ) -> Batch:
+        """Return the statements for new events, once all earlier events are in the database."""
+        batch, before, after = Batch(), self.positions, {}
+        batch.add(partial(_lock, before))
+        with self._end_of_decoding:
+            for feed in FEEDS:
+                new = frames.get(feed, b"")
+                if new:
+                    self._take(batch, feed, new)
+                after[feed] = _moved(before[feed], new, complete.get(feed, 0))
+        self._loading = None
+        self._add_rows(batch, after[EXECUTIONS].events)
+        self._add_books(batch, after[MARKET_DATA])
+        batch.add(partial(_advance, before, after, confirmed_ns))
+        self._forget()
+        self._await_writing()
+        self.positions = after
+        return batch
+
+    def _take(self, batch: Batch, feed: int, frames: bytes) -> None:
         take = {
             VENUE: self._rows.take_venue,
             MARKET_DATA: self._rows.take_public,
@@ -208,84 +248,73 @@ class HistoryWriter:
         else:
             row.frames += frames
         for stamp_ns in (row.stamp_ns, *_month_beginnings(frames)):
-            self._partitions.ensure(transaction, stamp_ns)
-        transaction.upsert(
-            partition_of(transaction, "history_log", row.stamp_ns),
-            _LOG_COLUMNS,
-            [
-                (
-                    *(feed, row.stamp_ns, row.log_index, row.ordinal),
-                    *(event_count(row.frames), pack_frames(row.frames)),
-                )
-            ],
-            key=_LOG_COLUMNS[:4],
-        )
+            batch.add(partial(self._partitions.ensure, stamp_ns=stamp_ns))
+        key = feed, row.stamp_ns, row.log_index, row.ordinal
+        batch.add(partial(_write_log, (*key, event_count(row.frames), pack_frames(row.frames))))
 
-    def _write_rows(self, transaction: Transaction, private_events: int) -> None:
+    def _add_rows(self, batch: Batch, private_events: int) -> None:
+        """Hand the collected rows over to a batch."""
         rows, accounting = self._rows, self._accounting
-        if rows.new_accounts:
-            transaction.insert("history_accounts", _ACCOUNT_COLUMNS, [*rows.new_accounts.values()])
-        if rows.new_events:
-            events = _storable(transaction, rows.new_events)
-            transaction.insert("history_events", _EVENT_COLUMNS, events)
-        if rows.new_markets:
-            markets = _storable(transaction, rows.new_markets.values())
-            transaction.upsert("history_markets", _MARKET_COLUMNS, markets, key=("market",))
-        if rows.market_states:
-            transaction.insert("history_market_states", _STATE_COLUMNS, rows.market_states)
-        if rows.proposals:
-            transaction.insert(proposals.TABLE, proposals.COLUMNS, rows.proposals)
-        if rows.trades:
-            transaction.insert("history_trades", TRADE_COLUMNS, rows.trades)
+        batch.insert("history_accounts", _ACCOUNT_COLUMNS, [*rows.new_accounts.values()])
+        batch.add(partial(_write_names, rows.new_events, [*rows.new_markets.values()]))
+        batch.insert("history_market_states", _STATE_COLUMNS, rows.market_states)
+        batch.insert(proposals.TABLE, proposals.COLUMNS, rows.proposals)
+        batch.insert("history_trades", TRADE_COLUMNS, rows.trades)
         if rows.candles:
-            self._write_candles(transaction)
+            self._add_candles(batch)
         if rows.orders:
-            self._write_orders(transaction)
-        rows.parlays.write(transaction)
+            batch.add(partial(self._write_orders, rows.orders))
+            add_orders(batch, rows.orders.values())
+        rows.parlays.write(batch)
         if accounting.entries:
-            transaction.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
-            add_to_totals(transaction, accounting, rows.owners, private_events, self._counted)
-            add_entries(transaction, accounting)
-            self._write_holdings(transaction)
-        rows.new_accounts.clear()
-        rows.new_events.clear()
-        rows.new_markets.clear()
-        rows.market_states.clear()
-        rows.proposals.clear()
-        rows.trades.clear()
-        accounting.entries.clear()
+            batch.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
+            add_to_totals(batch, accounting, rows.owners, private_events, self._counted)
+            add_entries(batch, accounting)
+            add_activity(batch, accounting.entries, rows.owners)
+            self._add_holdings(batch)
+        # New containers, because the batch still needs the old ones.
+        rows.new_accounts, rows.new_events, rows.new_markets = {}, [], {}
+        rows.market_states, rows.proposals, rows.trades = [], [], []
+        rows.candles, rows.orders, accounting.entries = {}, {}, []
 
-    def _write_candles(self, transaction: Transaction) -> None:
+    def _add_candles(self, batch: Batch) -> None:
         candles = [
             (*key, one.open, one.high, one.low, one.close, one.lots, one.value, one.trades)
             for key, one in self._rows.candles.items()
         ]
         key = CANDLE_COLUMNS[:3]
-        transaction.upsert(
-            "history_candles", CANDLE_COLUMNS, candles, key=key, changes=_CANDLE_CHANGES
-        )
+        batch.upsert("history_candles", CANDLE_COLUMNS, candles, key=key, changes=_CANDLE_CHANGES)
         markets = self._rows.markets
-        older = (  # Most markets of a busy exchange last for less than a day.
+        older = [  # Most markets of a busy exchange last for less than a day.
             (market, at)
             for market, _, at in self._rows.candles
             if market not in markets or markets[market].stamp_ns < at - at % DAY_NS
-        )
-        self._day_candles.complete(transaction, older)
-        self._rows.candles.clear()
+        ]
+        batch.add(partial(self._day_candles.complete, traded=older))
 
-    def _write_orders(self, transaction: Transaction) -> None:
-        orders = [*self._rows.orders.values()]
-        key = ORDER_COLUMNS[:2]
-        transaction.upsert("history_orders", ORDER_COLUMNS, orders, key=key, changes=_ORDER_CHANGES)
-        self._rows.orders.clear()
+    def _write_orders(self, orders: dict[int, OrderRow], transaction: Transaction) -> None:
+        """Copy the rows of new orders, which need no search for a conflict."""
+        highest, newest = self._highest_order, max(orders)
+        old, new = [*orders.values()], []
+        if highest is not None:
+            old = [row for number, row in orders.items() if number <= highest]
+            new = [row for number, row in orders.items() if number > highest]
+            self._highest_order = max(highest, newest)
+        elif not transaction.row(_HAS_ORDER.format(local_orders(transaction)), orders[newest][:2]):
+            self._highest_order = newest  # IDs rise with time, and no index has the highest one.
+        if old:
+            key, changes = ORDER_COLUMNS[:2], _ORDER_CHANGES
+            transaction.upsert("history_orders", ORDER_COLUMNS, old, key=key, changes=changes)
+        if new:
+            transaction.insert("history_orders", ORDER_COLUMNS, new)
 
-    def _write_holdings(self, transaction: Transaction) -> None:
+    def _add_holdings(self, batch: Batch) -> None:
         accounting = self._accounting
         balances = [
             (account, accounting.balances[account].cash, accounting.balances[account].deposited)
             for account in accounting.changed_balances
         ]
-        transaction.upsert("history_balances", _BALANCE_COLUMNS, balances, key=("account",))
+        batch.upsert("history_balances", _BALANCE_COLUMNS, balances, key=("account",))
         positions = [
             (
                 *(*key, one.yes, one.no, one.yes_cost, one.no_cost),
@@ -294,20 +323,18 @@ class HistoryWriter:
             for key in accounting.changed_positions
             if (one := accounting.positions[key]).profit or key[1]
         ]
-        if positions:
-            key = _POSITION_COLUMNS[:2]
-            transaction.upsert("history_positions", _POSITION_COLUMNS, positions, key=key)
+        batch.upsert("history_positions", _POSITION_COLUMNS, positions, key=_POSITION_COLUMNS[:2])
         written = (row[0] for row in (*balances, *positions))
         self._highest_account = max([self._highest_account, *written])
         accounting.changed_balances.clear()
         accounting.changed_positions.clear()
 
-    def _save_books(self, transaction: Transaction, position: StreamPosition) -> None:
+    def _add_books(self, batch: Batch, position: StreamPosition) -> None:
         """Save the depth of all markets that have changed since the last time, if it is due."""
-        if position.events - self._books_events < BOOKS_EVERY:
-            return
-        save_books(transaction, position.log_index, position.ordinal, position.events)
-        self._books_events = position.events
+        log_index, ordinal, events = position[:3]
+        if events - self._books_events >= BOOKS_EVERY:
+            batch.add(lambda transaction: save_books(transaction, log_index, ordinal, events))
+            self._books_events = events
 
     def _forget(self) -> None:
         """Keep memory bounded: drop the older half of what is known."""
@@ -329,8 +356,54 @@ class HistoryWriter:
         """Return the row of an account, which is the first parameter; () if there is none."""
         if self._knows_all or parameters[0] > self._highest_account:
             return ()
-        assert self._loading is not None
+        if self._loading is None:
+            self._await_writing()  # The last batch may have a row that memory has dropped since.
+            reading = self._database.transaction(read_only=True)
+            self._loading = self._end_of_decoding.enter_context(reading)
+            _require_positions(self.positions, self._loading)
         return self._loading.row(statement, parameters) or ()
+
+
+def _lock(positions: Positions, transaction: Transaction) -> None:
+    transaction.lock("history")
+    _require_positions(positions, transaction)
+
+
+def _require_positions(positions: Positions, transaction: Transaction) -> None:
+    if _read_positions(transaction) != positions:
+        raise OtherRecorderError("another recorder has written, or the database was restored")
+
+
+def _write_log(row: tuple[int, int, int, int, int, bytes], transaction: Transaction) -> None:
+    table = partition_of(transaction, "history_log", row[1])
+    transaction.upsert(table, _LOG_COLUMNS, [row], key=_LOG_COLUMNS[:4])
+
+
+def _write_names(
+    events: list[tuple[object, ...]], markets: list[tuple[object, ...]], transaction: Transaction
+) -> None:
+    if events:
+        transaction.insert("history_events", _EVENT_COLUMNS, _storable(transaction, events))
+    if markets:
+        rows = _storable(transaction, markets)
+        transaction.upsert("history_markets", _MARKET_COLUMNS, rows, key=("market",))
+
+
+def _advance(
+    before: Positions, after: Positions, confirmed_ns: int, transaction: Transaction
+) -> None:
+    """Note how far the tables are, at the end of a transaction."""
+    changed = [(feed, *position) for feed, position in after.items() if position != before[feed]]
+    transaction.upsert("history_streams", _STREAM_COLUMNS, changed, key=("feed",))
+    private = after[EXECUTIONS]
+    new_events = private.events - before[EXECUTIONS].events
+    if new_events:
+        mark_summed(transaction, private.events, private.stamp_ns)
+        mark_totaled(transaction, private.events, private.stamp_ns)
+        mark_activity(transaction)
+    expire_orders(transaction, private.stamp_ns, new_events)
+    if confirmed_ns:
+        update_source(transaction, confirmed_ns=confirmed_ns, mismatch="")
 
 
 def _storable(transaction: Transaction, rows: Iterable[tuple[Any, ...]]) -> list[list[object]]:
@@ -346,7 +419,7 @@ def _drop_older_half(known: dict[Any, Any]) -> None:
         del known[key]
 
 
-def _read_positions(transaction: Transaction) -> dict[int, StreamPosition]:
+def _read_positions(transaction: Transaction) -> Positions:
     found = dict.fromkeys(FEEDS, StreamPosition())
     names = ", ".join(_STREAM_COLUMNS)
     for feed, *position in transaction.rows(f"SELECT {names} FROM history_streams"):  # noqa: S608
@@ -392,6 +465,8 @@ _POSITION_COLUMNS: Final = (
 )
 _BALANCES: Final = f"SELECT {', '.join(_BALANCE_COLUMNS)} FROM history_balances"  # noqa: S608
 _POSITIONS: Final = f"SELECT {', '.join(_POSITION_COLUMNS)} FROM history_positions"  # noqa: S608
+_HAS_ORDER: Final = "SELECT 1 FROM {} WHERE account = ? AND order_id = ?"
+"""It must not ask the servers of moved months, which may be down."""
 _CANDLE_CHANGES: Final = {
     "open": "history_candles.open",
     "high": "CASE WHEN excluded.high > history_candles.high THEN excluded.high "

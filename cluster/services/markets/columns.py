@@ -29,20 +29,10 @@ from quorumbook.config.text_files import parse_toml
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _T = TypeVar("_T")
-SHARED: Final = (
-    *("category", "description", "rules", "source", "picture", "tick", "fees", "challenge"),
-    *("quorum", "price", "liquidity", "above", "ties", "timezone", "taker_delay"),
-    *("min_shares", "min_value"),
-)
 TIMES: Final = ("opens", "closes", "starts")
 FIRST_TITLES: Final = ("event_was", "market_was")
-OF_ROWS: Final = ("event", "market", "exclusive", *FIRST_TITLES, *TIMES, *SHARED)
-OF_SERIES: Final = ("name", "title", "period", "rule", "lead", "ahead", "first", "last", *SHARED)
-OF_MATCHES: Final = (
-    *("name", "draws", "ahead", "wait", "poll", "most", "odds"),
-    *(one for one in SHARED if one not in {"price", "above", "ties", "timezone"}),
-)
 ADDRESSES: Final = ("https://", "http://")
+NOT_FROM_A_PAGE: Final = "the desk reads no picture and no feed: use `quorumbook market import`"
 _FINE_TICK: Final = 10
 _LINE_MAX: Final = 500
 _TEXT_MAX: Final = 20_000
@@ -57,7 +47,8 @@ _TEXTS: Final = {"event", "market", "name", "title", "category"}
 class Customs(NamedTuple):
     """How one file writes its values."""
 
-    folder: Path
+    folder: Path | None
+    """Where its pictures are. None for what a page sends, which may name no file and no feed."""
     notes: list[str]
     """Collects what was assumed about the file."""
     now_ns: int
@@ -126,6 +117,10 @@ class Row:
 
     def first_title(self, column: str) -> str:
         """Return the title with which the event or the market was created."""
+        if self.customs.folder is None and self.text(f"{column}_was"):
+            raise self.place.error(
+                f"{column}_was", "only `quorumbook market import` changes titles"
+            )
         return self.title(f"{column}_was" if self.text(f"{column}_was") else column)
 
     def zone(self) -> tzinfo | None:
@@ -197,6 +192,8 @@ class Row:
         table = self._source_table()
         if table is None:
             return None
+        if self.customs.folder is None:
+            raise self.place.error("source", NOT_FROM_A_PAGE)
         table = {key: value for key, value in table.items() if key not in {"name", "link"}}
         try:
             check_source(table, needs_start=needs_start)
@@ -216,7 +213,9 @@ class Row:
             if link and not link.startswith(ADDRESSES):
                 raise self.place.error("source", "its link begins with https:// or http://")
         picture = self.text("picture")
-        if picture and not picture.startswith(ADDRESSES):
+        if picture and self.customs.folder is None:
+            raise self.place.error("picture", NOT_FROM_A_PAGE)
+        if self.customs.folder and picture and not picture.startswith(ADDRESSES):
             path = Path(picture.removeprefix("file://").replace("\\", "/")).expanduser()
             picture = str(self.customs.folder / path)
         category = self.text("category", _LINE_MAX)

@@ -27,7 +27,11 @@ class Listed(NamedTuple):
 
 
 class Directory:
-    """The markets of a file's rows, series and matches that were not settled when read."""
+    """The markets of a file's rows, series and matches that were not settled when read.
+
+    An event of staff never counts, whatever its name. Otherwise staff could get the file's
+    liquidity for a market that they decide.
+    """
 
     def __init__(self, file: MarketsFile) -> None:
         """Start empty; `refresh` reads."""
@@ -48,14 +52,19 @@ class Directory:
         ):
             await self._read_all(queries)  # After a restore, numbers go to other markets.
             return
-        for _ in range(_SINGLY_MAX):
-            market = await queries.market(self._newest.number + 1)
-            event = market and await queries.event(market.event)
-            if market is None or event is None:
+        new: list[tuple[MarketRecord, EventRecord]] = []
+        while market := await queries.market(self._newest.number + len(new) + 1):
+            if len(new) == _SINGLY_MAX:
+                await self._read_all(queries)
                 return
-            self._add(market, event)
+            if (event := await queries.event(market.event)) is None:
+                break
+            new.append((market, event))
+        of_staff = await queries.staff_events() if new else ()
+        for market, event in new:
+            if event.number not in of_staff:
+                self._add(market, event)
             self._newest = market
-        await self._read_all(queries)
 
     def forget(self, number: int) -> None:
         """Drop a market that is settled."""
@@ -66,9 +75,10 @@ class Directory:
         newest = await queries.market(count) if count else None
         markets = await queries.markets(archived=False)
         events = {one.number: one for one in await queries.events(archived=False)}
+        of_staff = await queries.staff_events()
         self.listed.clear()
         for market in markets:
-            if market.event in events:
+            if market.event in events and market.event not in of_staff:
                 self._add(market, events[market.event])
         self._newest = newest
 

@@ -5,6 +5,7 @@ import time
 from collections.abc import Mapping, Sequence
 from dataclasses import astuple, dataclass, field, replace
 from datetime import UTC, tzinfo
+from decimal import Decimal
 from pathlib import Path
 from typing import Final
 from zoneinfo import ZoneInfo
@@ -13,8 +14,9 @@ from quorumbook.cluster.runtime.parsing.titles import check_title, log_name, nam
 from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.cluster.runtime.parsing.written_times import offset_text, region_of
 from quorumbook.cluster.services.markets import cells
-from quorumbook.cluster.services.markets.columns import Row
-from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.columns import NOT_FROM_A_PAGE, Row
+from quorumbook.cluster.services.markets.ladders import read_ladder
+from quorumbook.cluster.services.markets.maker_settings import MakerSettings, maker_settings
 from quorumbook.cluster.services.markets.model import (
     HOUR_NS,
     SHORT_NS,
@@ -29,7 +31,13 @@ from quorumbook.cluster.services.markets.series import Series
 from quorumbook.cluster.services.markets.short_periods import short_periods
 from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS, ParlaySettings
 from quorumbook.cluster.services.markets.sports.table import Matches, read_matches
-from quorumbook.cluster.services.markets.tables import read_tables
+from quorumbook.cluster.services.markets.tables import (
+    Tables,
+    read_tables,
+    tables_in,
+    tables_of_form,
+)
+from quorumbook.cluster.services.markets.tournaments import as_tournament
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -38,6 +46,8 @@ _UNKNOWN_PLACEHOLDER: Final = re.compile(r"\{(?!(?:start|end|above)[:}])\w+(?::[
 _PERIODS_AHEAD_MAX: Final = 1_000
 _PERIOD_DAYS_MAX: Final = 366
 _ERRORS_MAX: Final = 10
+_FORM: Final = "the form"
+_SAMPLE_PRICE: Final = Decimal(100_000)
 _SAMPLE_NS: Final = 1_790_121_600 * NANOSECONDS_PER_SECOND
 """A Wednesday in September, so a title has the longest names of a day and a month."""
 
@@ -80,7 +90,26 @@ def read_markets_file(
     Pictures are in `folder`, by default beside the file.
     """
     record = record_of(path.absolute())
-    tables = read_tables(path, is_in_use=is_in_use, folder=folder)
+    return _content(read_tables(path, is_in_use=is_in_use, folder=folder), path, record)
+
+
+def read_form(rows: Sequence[Mapping[str, str]]) -> MarketsFile:
+    """Return what a file with these rows says. Raises MarketsFileError, like that file would."""
+    return _content(tables_of_form(rows, _FORM), Path(_FORM), b"")
+
+
+def read_upload(name: str, content: bytes) -> MarketsFile:
+    """Return what a file from a browser says. It may name nothing that this computer would read.
+
+    Raises MarketsFileError.
+    """
+    tables = tables_in(content, name, None)
+    if templates := [*tables.series, *tables.matches]:
+        raise templates[0].place.error("name", NOT_FROM_A_PAGE)
+    return _content(tables, Path(name), b"")
+
+
+def _content(tables: Tables, path: Path, record: bytes) -> MarketsFile:
     if not tables.rows and not tables.series and not tables.matches:
         raise MarketsFileError(f"{path} has no markets")
     errors: list[str] = []
@@ -96,7 +125,9 @@ def read_markets_file(
         raise MarketsFileError(
             "; ".join(distinct[:_ERRORS_MAX]) + (f"; and {more} more rows" if more > 0 else "")
         )
-    events = tuple(_event(rows) for rows in grouped.values())
+    events = tuple(
+        as_tournament(_event(rows), [row for row, _ in rows]) for rows in grouped.values()
+    )
     _require_distinct(events)
     series: dict[str, Series] = {}
     for row in tables.series:
@@ -105,6 +136,7 @@ def read_markets_file(
             raise row.place.error("name", f"line {series[one.name].place.line} has this name too")
     markets = [market for event in events for market in event.markets]
     samples = [one.event(_SAMPLE_NS).markets[0] for one in series.values()]
+    _check_following(list(series.values()), maker_settings(tables.maker))
     of_maker = maker_settings(tables.maker).notes(markets, samples, time.time_ns())
     coming = [one for one in markets if one.closes_ns > time.time_ns()]
     notes = tuple(dict.fromkeys([*tables.notes, *of_maker, *short_periods([*coming, *samples])]))
@@ -217,6 +249,7 @@ def _series(row: Row) -> Series:
     if not 0 < period_ns <= _PERIOD_DAYS_MAX * 24 * HOUR_NS:
         raise row.place.error("period", "give one from 1s to 366d, such as 5m or 1h")
     usual_ahead = max(3 * period_ns, min(HOUR_NS // 4, 30 * period_ns))
+    ladder = read_ladder(row)
     series = Series(
         name,
         row.title("title"),
@@ -233,7 +266,12 @@ def _series(row: Row) -> Series:
         last_ns=row.time("last"),
         zone=_zone_of_series(row, period_ns),
         place=row.place,
+        ladder=ladder,
     )
+    if ladder:
+        _check_ladder(series)
+        # The example has as many digits as the price of a bitcoin, or of a coin with such a step.
+        series = series.around(_SAMPLE_PRICE if ladder.is_percent else 200 * ladder.step)
     _check_series(series)
     _check_texts(series)
     if next(series.starts(row.customs.now_ns, 1 << 63), None) is None:
@@ -277,11 +315,37 @@ def _is_up_or_down(text: str) -> bool:
     return words != ["above"]
 
 
+def _check_ladder(series: Series) -> None:
+    assert series.ladder is not None
+    error, key = series.place.error, "ranges" if series.ladder.has_ranges else "strikes"
+    if series.above or series.up_or_down:
+        raise error(key, "it takes the place of `above` and `rule`; remove one")
+    if series.source is None:
+        raise error(key, "it needs a `source` that the scheduler can read the price from")
+    if series.ladder.has_ranges and series.tie_price is not None:
+        raise error("ties", "a price on a boundary belongs to the range above it; remove this key")
+    if series.terms.price is not None:
+        raise error("price", "the maker follows the source here; remove this key")
+
+
+def _check_following(series: Sequence[Series], maker: MakerSettings) -> None:
+    """From even prices, whoever sees the source would take a ladder's whole subsidy."""
+    for template in series:
+        event = template.event(_SAMPLE_NS)
+        is_quoted = template.ladder and template.terms.liquidity
+        if is_quoted and not maker.follows(event, event.markets[0]):
+            raise template.place.error(
+                "liquidity",
+                "the maker must follow the price: add follow = true under [maker], and use a "
+                "source that has a value for each time of day",
+            )
+
+
 def _check_series(series: Series) -> None:
     error = series.place.error
     if series.up_or_down and series.above:
         raise error("above", '"up or down" compares with the start of the period; remove one')
-    if series.source is not None and not series.up_or_down and not series.above:
+    if series.source is not None and not (series.up_or_down or series.above or series.ranges):
         raise error("rule", 'resolvers need rule = "up or down", or a threshold in `above`')
     if series.first_ns % NANOSECONDS_PER_SECOND:
         raise error("first", "it is not a whole second")

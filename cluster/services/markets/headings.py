@@ -10,7 +10,8 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.runtime.parsing.written_durations import UNIT_SECONDS
 from quorumbook.cluster.runtime.parsing.written_times import written_zone
 from quorumbook.cluster.services.markets.cells import DELAY_UNITS, UNITS
-from quorumbook.cluster.services.markets.columns import FIRST_TITLES, OF_ROWS, TIMES, Customs
+from quorumbook.cluster.services.markets.columns import FIRST_TITLES, TIMES, Customs
+from quorumbook.cluster.services.markets.keys import OF_ROWS
 from quorumbook.cluster.services.markets.model import Place
 
 _REMARK: Final = re.compile(r"(.*?)_?[(\[]_?(.*?)_?[)\]]")

@@ -14,14 +14,15 @@ from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.real_markets import NEEDS_CLOSING, has_real_money
-from quorumbook.cluster.runtime.venue.roles import require_rules
+from quorumbook.cluster.runtime.venue.roles import is_staff, require_rules
 from quorumbook.cluster.services.markets import listing as steps
 from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, unserved_rows
 from quorumbook.cluster.services.markets.edited_rows import ignored_edits, refuse_edited_curves
 from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.listing import Listing
-from quorumbook.cluster.services.markets.model import MarketPlan, MarketsFileError
+from quorumbook.cluster.services.markets.maker.log_terms import fund
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan, MarketsFileError
 from quorumbook.cluster.services.markets.pictures import load_pictures
 from quorumbook.cluster.services.markets.resolvers.trials import try_new_sources
 from quorumbook.cluster.services.markets.series import is_period
@@ -44,15 +45,24 @@ class Import:
     unserved: list[str] = field(default_factory=list)
     """The notes about rows that resolvers and the market maker would not find."""
 
+    @property
+    def new(self) -> list[tuple[EventPlan, MarketPlan]]:
+        """The markets that do not exist yet, each with its event."""
+        return [(listing.plan, market) for listing in self.listings for market in listing.missing]
+
+    @property
+    def liquidity(self) -> int:
+        """The most that the maker may lose in them."""
+        return sum(market.terms.liquidity for _, market in self.new)
+
     def summary(self, verb: str, currency: str = "USDC") -> str:
         """Return a line that counts the markets. Call it before the import runs."""
-        new = [market for one in self.listings for market in one.missing]
         parts = [f"markets that exist: {sum(len(one.markets) for one in self.listings):,}"]
         if unfinished := sum(len(one.unfinished) for one in self.listings):
             parts.append(f"of them left unfinished by an earlier import: {unfinished:,}")
-        parts.append(f"{verb}: {len(new):,}")
-        if liquidity := sum(one.terms.liquidity for one in new):
-            parts.append(f"the market maker may lose {usdc(liquidity)} {currency} in these")
+        parts.append(f"{verb}: {len(self.new):,}")
+        if self.liquidity:
+            parts.append(f"the market maker may lose {usdc(self.liquidity)} {currency} in these")
         return "; ".join(parts)
 
 
@@ -63,11 +73,14 @@ async def plan_import(
     status = await client.queries.status(linearizable=True)
     await require_rules(client, "a markets file")
     require_movable_markets(file, status)
+    _require_tournaments(file, status)
     running = await refuse_edited_rules(client, file, catalogue)
     listings = [await steps.survey(client, event) for event in file.events]
     planned = Import(client.cluster_id, listings, list(file.notes))
     if any(one.event is None for one in listings):
-        await _find_by_title(client, planned, catalogue)
+        if not is_staff(client):
+            await _find_by_title(client, planned, catalogue)
+        planned.notes += await _namesakes(client, listings)
     entries = await _match_titles(client, planned, catalogue)
     refuse_edited_curves(listings, before)
     planned.unserved = list(unserved_rows(listings))
@@ -97,10 +110,20 @@ async def plan_import(
 
 
 async def run_import(
-    client: Client, planned: Import, catalogue: CatalogueAccess, progress: Callable[[str], None]
+    client: Client,
+    planned: Import,
+    catalogue: CatalogueAccess,
+    progress: Callable[[str], None],
+    *,
+    funds_maker: bool = False,
 ) -> None:
-    """Add what is missing. The texts are in the catalogue before a market opens."""
+    """Add what is missing. The texts are in the catalogue before a market opens.
+
+    `funds_maker` writes the maker's terms into the log, for a file that the maker does not have.
+    Those of a tournament with spare places always go there, because no file names its late teams.
+    """
     await asyncio.to_thread(catalogue.prepare)
+    has_fundings = (await client.queries.status(linearizable=True)).rules_version >= since.STAFF
 
     def describe(one: Listing) -> None:
         with catalogue.writing() as transaction:
@@ -110,7 +133,38 @@ async def run_import(
         progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
         await steps.create(client, one)
         await asyncio.to_thread(describe, one)
+        if has_fundings and one.unfinished and (funds_maker or one.plan.spares):
+            await fund(client, one)
         await steps.finish(client, one)
+
+
+def _require_tournaments(file: MarketsFile, status: StatusRecord) -> None:
+    spares = [spare for event in file.events for spare in event.spares]
+    if spares and status.rules_version < since.ELIMINATIONS:
+        rules = f"rules {since.ELIMINATIONS}"
+        raise spares[0].place.error("spare", f"it needs {rules}: run `quorumbook upgrade`")
+
+
+async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:
+    """Return a note for each new event whose title the other of staff and operators is using.
+
+    Neither takes over the other's event. A refusal would let staff hold up the operators' file.
+    """
+    of_staff = await client.queries.staff_events()
+    if not of_staff and not is_staff(client):
+        return []
+    others = {
+        name_key(event.name): event.number
+        for event in await client.queries.events(archived=False)
+        if (event.number in of_staff) != is_staff(client) and event.settled < event.markets
+    }
+    who = "operators" if is_staff(client) else "staff"
+    return [
+        f"{listing.plan.markets[0].place.of('event')}: {who} have listed event {number} under this "
+        "title, so there will be two"
+        for listing in listings
+        if listing.event is None and (number := others.get(name_key(listing.plan.name)))
+    ]
 
 
 def require_movable_markets(file: MarketsFile, status: StatusRecord) -> None:
@@ -146,6 +200,8 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
         for one in await client.queries.events()
         if not is_period(one.name) and not is_question(one.name)
     }
+    for number in await client.queries.staff_events():
+        events.pop(number, None)
     entries = await asyncio.to_thread(catalogue.entries, Subjects(planned.cluster_id, events, {}))
     taken = {one.event.number for one in planned.listings if one.event}
     named: dict[str, EventRecord] = {}
@@ -191,7 +247,7 @@ async def _match_titles(
             if found.number not in taken
         }
         for market in one.missing:
-            if found := titled.get(name_key(market.title)):
+            if market.title and (found := titled.get(name_key(market.title))):
                 one.markets[market.name] = found
                 taken.add(found.number)
         left = {

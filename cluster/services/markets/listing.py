@@ -16,6 +16,7 @@ from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entr
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.market_rules import give_grid, market_with_rules
 from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, has_real_money
+from quorumbook.cluster.runtime.venue.roles import is_staff
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.services.markets.safeguards import (
     is_sold_with,
@@ -60,7 +61,7 @@ class Listing:
     @property
     def missing(self) -> list[MarketPlan]:
         """Return the markets that do not exist."""
-        return [one for one in self.plan.markets if one.name not in self.markets]
+        return [one for one in self.plan.with_spares if one.name not in self.markets]
 
 
 def event_key(event: EventPlan) -> str:
@@ -76,15 +77,19 @@ def market_key(event: EventPlan, market: MarketPlan) -> str:
 
 async def survey(client: Client, plan: EventPlan, event: EventRecord | None = None) -> Listing:
     """Return what exists of an event, which is found by its key unless it is given."""
-    listing = Listing(plan, event or await client.queries.event_by_key(event_key(plan)))
+    queries, of_staff = client.queries, is_staff(client)
+    listing = Listing(plan, event or await queries.event_by_key(event_key(plan), of_staff=of_staff))
     if listing.event is None:
         return listing
     listing.is_by_hand = event is not None
     named = {name_key(one.name): one for one in await client.queries.markets(listing.event.number)}
-    for market in plan.markets:
+    for spare in plan.spares:  # Only its key finds one, before and after it has got a name.
+        if found := await queries.market_by_key(market_key(plan, spare), of_staff=of_staff):
+            named[name_key(spare.name)] = found
+    for market in plan.with_spares:
         if found := named.get(name_key(market.name)):
             listing.markets[market.name] = found
-            if await _is_unfinished(client, found):
+            if await is_unfinished(client, found):
                 listing.unfinished.add(market.name)
             terms = market.rule and await client.queries.market_terms(found.number)
             if terms and is_sold_with(terms.key, listing.event.name, found.name):
@@ -96,7 +101,8 @@ async def survey(client: Client, plan: EventPlan, event: EventRecord | None = No
     return listing
 
 
-async def _is_unfinished(client: Client, market: MarketRecord) -> bool:
+async def is_unfinished(client: Client, market: MarketRecord) -> bool:
+    """Return whether a market was created from a file, and has no times yet."""
     if market.state != MarketState.CREATED or await client.queries.market_times(market.number):
         return False
     terms = await client.queries.market_terms(market.number)
@@ -108,9 +114,10 @@ async def create_event(client: Client, listing: Listing) -> EventRecord:
     plan = listing.plan
     if listing.event is None:
         key = event_key(plan)
-        await client.admin.create_event(plan.name, exclusive=plan.exclusive, key=key)
+        kind = {"exclusive": plan.exclusive, "augmented": bool(plan.spares)}
+        await client.admin.create_event(plan.name, key=key, **kind)
         # Not by the number in the reply, which the leader alone has chosen.
-        listing.event = await client.queries.event_by_key(key)
+        listing.event = await client.queries.event_by_key(key, of_staff=is_staff(client))
     assert listing.event is not None
     return listing.event
 
@@ -125,16 +132,16 @@ async def create(client: Client, listing: Listing) -> None:
             listing.safeguarded.add(market.name)
         reply = await client.admin.create_market(
             event.number,
-            market.name,
+            "" if market in plan.spares else market.name,
             tick=market.terms.tick,
             taker_fee_bps=market.terms.taker_fee_bps,
             maker_fee_bps=market.terms.maker_fee_bps,
             key=key,
         )
-        record = await client.queries.market_by_key(key)
+        record = await client.queries.market_by_key(key, of_staff=is_staff(client))
         assert record is not None
         listing.markets[market.name] = record
-        if not reply.filled or await _is_unfinished(client, record):  # `filled`: it existed.
+        if not reply.filled or await is_unfinished(client, record):  # `filled`: it existed.
             listing.unfinished.add(market.name)
 
 
@@ -168,14 +175,14 @@ def describe(
 
 async def finish(client: Client, listing: Listing) -> None:
     """Give the new markets their terms and times, and open those that are due."""
-    for market in listing.sold.markets:
+    for market in listing.sold.with_spares:
         if market.name in listing.unfinished:
             number = listing.markets[market.name].number
             try:
-                await _finish(client, number, market)
+                await _finish(client, number, market, opens=market not in listing.plan.spares)
             except RejectedError:
                 found = await client.queries.market(number)
-                if found is None or await _is_unfinished(client, found):
+                if found is None or await is_unfinished(client, found):
                     raise  # Otherwise another program was first, or the timer opens it.
             listing.unfinished.remove(market.name)
 
@@ -206,7 +213,7 @@ async def _set_minimums(client: Client, number: int, market: MarketPlan) -> None
             await give_grid(client, number, known.tick, wanted)
 
 
-async def _finish(client: Client, number: int, market: MarketPlan) -> None:
+async def _finish(client: Client, number: int, market: MarketPlan, *, opens: bool) -> None:
     status = await client.queries.status(linearizable=True)
     delay_ns = market.taker_delay_ns(status.stamp_ns)
     least_seconds = status.limits[Limit.CHALLENGE_SECONDS]
@@ -225,8 +232,8 @@ async def _finish(client: Client, number: int, market: MarketPlan) -> None:
         now_ns = (await client.queries.status(linearizable=True)).stamp_ns
         soon_ns = now_ns + margin * NANOSECONDS_PER_SECOND
         # Even a market that opens at once gets an opening time: this program may end right here.
-        opens_ns, closes_ns = max(market.opens_ns, soon_ns), market.closes_ns
-        if closes_ns and closes_ns <= opens_ns:
+        opens_ns, closes_ns = max(market.opens_ns, soon_ns) if opens else 0, market.closes_ns
+        if closes_ns and closes_ns <= max(opens_ns, soon_ns):
             opens_ns, closes_ns = 0, soon_ns  # It is over. Once it is closed, it can be resolved.
         starts_ns = market.starts_ns if soon_ns < market.starts_ns != closes_ns else 0
         try:

@@ -36,11 +36,13 @@ class MakerSettings(NamedTuple):
     def follows(self, event: EventPlan, plan: MarketPlan) -> bool:
         """Return whether it quotes around a fair value in a market, and not by LMSR."""
         rule = plan.rule
-        if not self.follow or rule is None or event.exclusive or not plan.terms.liquidity:
+        if not self.follow or rule is None or not plan.terms.liquidity:
+            return False
+        if event.exclusive and rule.range is None:
             return False
         source = source_in_use(rule.source)
         has_price = not isinstance(source, JsonAddress) or source.has_time_of_day
-        return has_price and (rule.above is None or rule.above > 0)
+        return has_price and (rule.above is None or rule.above > 0 or rule.range is not None)
 
     def leaves_at(self, plan: MarketPlan, closes_ns: int) -> int:
         """Return when the orders in a market expire; 0 for never."""

@@ -7,6 +7,8 @@ from typing import Final
 
 from blake3 import blake3
 
+from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX, Line, line_of
+from quorumbook.cluster.runtime.catalogue.price_ranges import PriceRange
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -96,6 +98,15 @@ class Rule:
     """So long after its end, a market without a value pays half. With 0, an operator decides."""
     earlier_end_ns: int = field(default=0, compare=False)
     """The end with which a period was sold without safeguards; see `Series.end`."""
+    below: Decimal | None = None
+    """With it, YES wins from `above` up to this value, which belongs to the next range."""
+
+    @property
+    def range(self) -> PriceRange | None:
+        """The prices at which YES wins, if it is one range of several."""
+        if self.above is None or self.below is None:
+            return None
+        return PriceRange(self.above, self.below)
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +116,8 @@ class Period:
     series: str
     start_ns: int
     end_ns: int
+    is_ladder: bool = False
+    """Whether its markets are created only when it opens, around the price at that time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,6 +128,7 @@ class Match:
     id: str
     """The provider's."""
     outcome: str
+    """Who must win, or the code of a line."""
     deadline_ns: int
     """The match counts if it starts by then."""
     teams: tuple[str, str]
@@ -133,8 +147,18 @@ class Match:
     """Whether it has the rules of release 0.7.0, which name neither sides nor make-up games."""
 
     @property
+    def line(self) -> Line | None:
+        """The spread, total or map that it is about, if any."""
+        return line_of(self.outcome)
+
+    @property
     def event_name(self) -> str:
         """The name of its event in the log."""
+        return self.winner_event_name + LINES_SUFFIX * bool(self.line)
+
+    @property
+    def winner_event_name(self) -> str:
+        """That of the event on who wins the match."""
         return f"{self.table} #{self.id}" + f"/{self.listing}" * (self.listing > 1)
 
 
@@ -180,6 +204,13 @@ class EventPlan:
     markets: tuple[MarketPlan, ...]
     texts: Texts = Texts()
     period: Period | None = None
+    spares: tuple[MarketPlan, ...] = ()
+    """The places for late teams. They have no title, and their names are not in the log."""
+
+    @property
+    def with_spares(self) -> tuple[MarketPlan, ...]:
+        """Its markets, and then its spare places."""
+        return (*self.markets, *self.spares)
 
 
 def evidence_hash(text: str) -> bytes:

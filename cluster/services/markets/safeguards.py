@@ -3,6 +3,8 @@
 Markets that were sold without these terms keep theirs. The log tells them apart: the key with which
 a market is created has a digest of its rule. So every resolver knows a market's terms, and notices
 an edited rule, without the catalogue.
+
+The digest notices mistakes. It does not stop whoever can edit the files of a quorum of resolvers.
 """
 
 from collections.abc import Collection
@@ -30,7 +32,7 @@ def safeguarded(rule: Rule, *, is_exclusive: bool = False) -> Rule:
 
     The outcomes of an exclusive event must add up to 1, so they cannot each pay half.
     """
-    gives_up = not is_exclusive and not is_simulated(rule.source)
+    gives_up = not is_exclusive and rule.below is None and not is_simulated(rule.source)
     return replace(rule, has_safeguards=True, give_up_ns=give_up_ns(rule.source) * gives_up)
 
 
@@ -65,6 +67,15 @@ def sold_rules(event: EventPlan, market: MarketPlan, *, names_line: bool) -> str
 
 
 def _line_words(rule: Rule) -> str:
+    if prices := rule.range:
+        low, high = (f"{bound.normalize():,f}" for bound in prices)
+        limits = [f"at least {low}"] * prices.low.is_finite()
+        limits += [f"below {high}"] * prices.high.is_finite()
+        return (
+            f"YES wins if the source's value is {' and '.join(limits)}, and NO wins otherwise. The "
+            "value is not rounded. Exactly one range wins. If the source never has a valid value, "
+            "the operator decides."
+        )
     tie = TIE_WORDS[rule.tie_price]
     if rule.above is None:
         return (
@@ -125,6 +136,8 @@ def rule_columns(rule: Rule) -> dict[str, str]:
         "starts": at_text(rule.start_ns) if rule.above is None else "",
         "closes": at_text(rule.end_ns),
     }
+    if prices := rule.range:
+        columns["ranges"] = prices.code
     if rule.has_safeguards and not is_simulated(rule.source):
         columns["source"] += f"{source.checks} for {span_words(give_up_ns(rule.source))}"
         if rule.above is None and not rule.is_tie_given:

@@ -9,7 +9,7 @@ import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import aclosing, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final
 
 import structlog
@@ -27,9 +27,11 @@ from quorumbook.cluster.services.markets.changed_markets import hold_back_change
 from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.importing import check_terms, require_movable_markets
+from quorumbook.cluster.services.markets.ladder_periods import LadderPeriods, verify_ladder
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
 from quorumbook.cluster.services.markets.pictures import load_picture
+from quorumbook.cluster.services.markets.resolvers.reading import NotYetError, UnresolvableError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain_urls
 from quorumbook.cluster.services.markets.resolvers.trials import Trials
 from quorumbook.cluster.services.markets.series import Series
@@ -118,6 +120,11 @@ class Scheduler(Collector):
         self._file = file
         self._sources = Sources(chain_urls(file.resolvers))
         self._trials = Trials(self._sources)
+        self._ladders = {
+            series.name: LadderPeriods(series, self._sources)
+            for series in file.series
+            if series.ladder
+        }
         self._matches = [
             MatchScheduler(one, file, self._sources, catalogue, self._describe)
             for one in file.matches
@@ -147,7 +154,11 @@ class Scheduler(Collector):
                 tasks.create_task(self._keep_running(self.round, "cluster"))
                 for one in self._matches:  # A slow provider delays only its own matches.
                     tasks.create_task(self._keep_matches(one))
+                    if one.table.lines.kinds:
+                        tasks.create_task(self._keep_lines(one))
         finally:
+            for ladder in self._ladders.values():
+                await ladder.aclose()
             await self._sources.close()
 
     async def _compare_with_file(self) -> None:
@@ -179,6 +190,15 @@ class Scheduler(Collector):
             require_movable_markets(self._file, await client.queries.status())
             self._cluster_id = client.cluster_id
             await matches.round(client)
+            self._troubles.pop(subject, None)
+
+        await self._keep_running(work, subject)
+
+    async def _keep_lines(self, matches: MatchScheduler) -> None:
+        subject = f"cluster, for the lines of {matches.table.name}"
+
+        async def work(client: Client) -> None:
+            await matches.list_lines(client)
             self._troubles.pop(subject, None)
 
         await self._keep_running(work, subject)
@@ -222,17 +242,26 @@ class Scheduler(Collector):
         await self._count_missed(client, schedule, now_ns)
         schedule.broken = ""
         for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):
-            await self._watch(client, schedule, start_ns)
+            with suppress(NotYetError):  # A ladder waits for its price.
+                await self._watch(client, schedule, start_ns)
             if await self._hold_back(client, schedule, start_ns):
                 continue
             checked_at = schedule.complete.get(start_ns, float("-inf"))
-            if time.monotonic() - checked_at > RECHECK_SECONDS:
-                one = await steps.survey(client, series.event(start_ns))
-                await self._complete(client, schedule, one)
-                schedule.complete[start_ns] = self._round_at = time.monotonic()
+            with suppress(NotYetError):
+                if time.monotonic() - checked_at > RECHECK_SECONDS:
+                    await self._complete(
+                        client, schedule, await self._survey(client, series, start_ns)
+                    )
+                    schedule.complete[start_ns] = self._round_at = time.monotonic()
             schedule.covered_ns = max(schedule.covered_ns, series.end(start_ns))
         if schedule.broken:
             raise series.place.error("source", schedule.broken)
+
+    async def _survey(self, client: Client, series: Series, start_ns: int) -> Listing:
+        """Return what exists of a period. Raises NotYetError for a ladder without its price."""
+        ladder = self._ladders.get(series.name)
+        plan = await ladder.plan(client, start_ns) if ladder else series.event(start_ns)
+        return await steps.survey(client, plan)
 
     async def _watch(self, client: Client, schedule: Schedule, start_ns: int) -> None:
         """Compare a period with the file, if that is due."""
@@ -240,7 +269,7 @@ class Scheduler(Collector):
         is_near = start_ns - series.lead_ns - _WATCH_NS <= time.time_ns()
         age = time.monotonic() - schedule.compared.get(start_ns, float("-inf"))
         if age > RECHECK_SECONDS or (is_near and start_ns not in schedule.opened):
-            one = await steps.survey(client, series.event(start_ns))
+            one = await self._survey(client, series, start_ns)
             await self._compare(client, schedule, one)
             schedule.compared[start_ns] = self._round_at = time.monotonic()
             states = {market.state for market in one.markets.values()}
@@ -261,13 +290,17 @@ class Scheduler(Collector):
         series = schedule.series
         if series.source is None:
             return False
-        rule = Rule(
-            series.source, next(iter(series.above), None), 0, start_ns, series.end(start_ns)
-        )
+        # A ladder needs the price at its opening too, as "up or down" does at its start.
+        above = None if series.ladder else next(iter(series.above), None)
+        rule = Rule(series.source, above, 0, start_ns, series.end(start_ns))
         schedule.broken = broken = (await self._trials.of(rule)).broken
         if broken and start_ns - series.lead_ns > time.time_ns() + _WITHDRAW_NS:
             return True  # The source may work again before this period opens.
-        obstacle = broken or await self._trials.obstacle(rule)
+        obstacle = broken
+        try:
+            await self._trials.verify_price(rule)
+        except UnresolvableError as error:
+            obstacle = broken or str(error)
         if not obstacle:
             schedule.unsold.discard(start_ns)  # The next obstacle must withdraw it again.
         elif start_ns not in schedule.unsold:
@@ -280,11 +313,26 @@ class Scheduler(Collector):
         return bool(obstacle)
 
     async def _complete(self, client: Client, schedule: Schedule, one: Listing) -> None:
+        is_ladder = bool(one.plan.period and one.plan.period.is_ladder)
+        event = one.event
+        if event and (bool(event.exclusive) != one.plan.exclusive or (is_ladder and event.started)):
+            # The period keeps the markets that it has, whatever the file says by now.
+            kept = tuple(market for market in one.plan.markets if market.name in one.markets)
+            one.plan = replace(one.plan, markets=kept)
+            if not kept:
+                return
         if missing := one.missing:
             await check_terms(client, missing, await client.queries.status())
             await steps.create(client, one)
             schedule.created += len(missing)
             _log.info("period_created", name=one.plan.name, markets=len(missing))
+        if (
+            is_ladder
+            and one.unfinished
+            and one.event
+            and time.time_ns() < one.plan.markets[0].closes_ns
+        ):
+            await verify_ladder(client.queries, one.event)  # Another scheduler may have added some.
         self._undescribed[one.plan.name] = one
         self._has_undescribed.set()
         if one.unfinished:  # Somebody else may have created them, with other fees.
@@ -301,7 +349,10 @@ class Scheduler(Collector):
             if start_ns not in schedule.complete:
                 one = await steps.survey(client, series.event(start_ns))
                 is_missed = one.event is None
-                if not is_missed or now_ns - start_ns <= (_PERIODS_LATE_MAX + 1) * series.period_ns:
+                is_recent = now_ns - start_ns <= (_PERIODS_LATE_MAX + 1) * series.period_ns
+                if series.ladder:
+                    await self._close_ladder(client, schedule, one)
+                elif not is_missed or is_recent:
                     await self._complete(client, schedule, one)
                 if is_missed:
                     schedule.missed += 1
@@ -312,6 +363,21 @@ class Scheduler(Collector):
             schedule.opened.discard(start_ns)
             schedule.unsold.discard(start_ns)
             schedule.checked_ns = series.end(start_ns)
+            if ladder := self._ladders.get(series.name):
+                ladder.forget(start_ns)
+
+    async def _close_ladder(self, client: Client, schedule: Schedule, found: Listing) -> None:
+        """Let the markets close that an ended period has. It gets no new ones."""
+        if (
+            found.event
+            and found.plan.period
+            and (records := await client.queries.markets(found.event.number))
+        ):
+            names = (record.name for record in records)
+            plan = schedule.series.event_with(found.plan.period.start_ns, names)
+            listing = await steps.survey(client, plan)
+            if not listing.missing:
+                await self._complete(client, schedule, listing)
 
     async def _keep_describing(self) -> None:
         while True:
@@ -352,12 +418,14 @@ class Scheduler(Collector):
         late = f"no round has ended for {silence:.0f} s" if silence > SILENCE_SECONDS_MAX else ""
         changes = [one.change for one in self._schedules if one.has_changed_lately]
         matches = [
-            f"matches {one.table.name}: {one.trouble}" for one in self._matches if one.trouble
+            f"matches {one.table.name}: {trouble}"
+            for one in self._matches
+            if (trouble := one.trouble or one.lines.trouble)
         ]
         return "; ".join([*changes, *self._troubles.copy().values(), *matches]) or late
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         yield GaugeMetricFamily(f"{PREFIX}_healthy", "0 while anything fails", not self.trouble())
         ahead = GaugeMetricFamily(
             f"{PREFIX}_ahead_seconds", "For how long a series has its markets", labels=["series"]

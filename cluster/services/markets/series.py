@@ -5,15 +5,18 @@ markets that exist still resolve as they were sold after the template's period o
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta, tzinfo
 from decimal import Decimal
+from itertools import pairwise
 from typing import Final
 
+from quorumbook.cluster.runtime.catalogue.price_ranges import UNBOUNDED, PriceRange, range_in
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.written_durations import duration_text, written_duration
 from quorumbook.cluster.runtime.parsing.written_times import moment_of, nanoseconds_of
+from quorumbook.cluster.services.markets.ladders import Ladder
 from quorumbook.cluster.services.markets.model import (
     HOUR_NS,
     EventPlan,
@@ -63,6 +66,18 @@ class Series:
     """No period starts later."""
     zone: tzinfo = UTC
     place: Place = field(default_factory=Place, compare=False)
+    ladder: Ladder | None = None
+    """With it, `above` or `ranges` are only an example until `around` has placed them."""
+    ranges: tuple[PriceRange, ...] = ()
+
+    def around(self, price: Decimal) -> "Series":
+        """Return the series with its ladder placed around a price."""
+        assert self.ladder is not None
+        bounds = self.ladder.bounds(price)
+        if not self.ladder.has_ranges:
+            return replace(self, above=bounds)
+        pairs = pairwise((-UNBOUNDED, *bounds, UNBOUNDED))
+        return replace(self, ranges=tuple(PriceRange(*pair) for pair in pairs))
 
     def starts(self, from_ns: int, until_ns: int) -> Iterator[int]:
         """Yield the starts of the periods that end after `from_ns` and start by `until_ns`."""
@@ -86,12 +101,24 @@ class Series:
     def event(self, start_ns: int) -> EventPlan:
         """Return the event of the period that starts then."""
         name = f"{self.name} {at_text(start_ns)}/{duration_text(self.period_ns)}"
-        period = Period(self.name, start_ns, self.end(start_ns))
-        markets = tuple(self._market(name, period, one) for one in self.above or [None])
-        if len(markets) == 1:
+        period = Period(self.name, start_ns, self.end(start_ns), self.ladder is not None)
+        if self.ranges:
+            markets = tuple(self._range(name, period, prices) for prices in self.ranges)
+        else:
+            markets = tuple(self._market(name, period, one) for one in self.above or [None])
+        if len(markets) == 1 and not self.ranges:
             return EventPlan(name, markets[0].title, False, markets, markets[0].texts, period)  # noqa: FBT003
         texts = replace(self.texts, **self._filled(period, None, ("description", "rules")))
-        return EventPlan(name, self._fill(self.title, period, None), False, markets, texts, period)  # noqa: FBT003
+        title = self._fill(self.title, period, None)
+        return EventPlan(name, title, bool(self.ranges), markets, texts, period)
+
+    def event_with(self, start_ns: int, names: Iterable[str]) -> EventPlan:
+        """Return the event of a period with the strikes or ranges in these names of markets."""
+        event, names = self.event(start_ns).name, list(names)
+        ends = (_MARKET_END.fullmatch(name.removeprefix(event)) for name in names)
+        above = tuple(Decimal(end[1]) for end in ends if end and end[1])
+        ranges = tuple(filter(None, map(range_in, names)))
+        return replace(self, above=above, ranges=ranges).event(start_ns)
 
     def event_named(self, name: str, market: str | None = None) -> EventPlan | None:
         """Return the event with a name in the log, if it is of this series.
@@ -110,11 +137,13 @@ class Series:
         event = then.event(start_ns)
         if market is None or any(one.name == market for one in event.markets):
             return event
+        if (prices := range_in(market)) and market == f"{name} {prices.code}":
+            return replace(then, ranges=(prices,)).event(start_ns)
         end = _MARKET_END.fullmatch(market.removeprefix(name)) if market.startswith(name) else None
         if end is None:
             return None
         above = (Decimal(end[1]),) if end[1] else ()
-        return replace(then, up_or_down=end[0] == " up", above=above).event(start_ns)
+        return replace(then, up_or_down=end[0] == " up", above=above, ranges=()).event(start_ns)
 
     def _origin(self) -> int:
         zone = UTC if self.period_ns % _DAY_NS else self.zone
@@ -156,6 +185,27 @@ class Series:
             rule=rule,
             place=self.place,
             lacks_line=bool(self.texts.rules),
+        )
+
+    def _range(self, event: str, period: Period, prices: PriceRange) -> MarketPlan:
+        texts = replace(self.texts, **self._filled(period, None, ("description", "rules")))
+        if not texts.rules:
+            source, end = self.texts.source or "the source", self._fill("{end}", period, None)
+            rules = f"The value of {source} at {end} decides. If it is late, so is the result."
+            texts = replace(texts, rules=rules)
+        rule = None
+        if self.source is not None:
+            times = period.start_ns, period.end_ns
+            rule = Rule(self.source, prices.low, PRICE_SCALE, *times, below=prices.high)
+        return MarketPlan(
+            f"{event} {prices.code}",
+            prices.title,
+            self.terms,
+            opens_ns=period.start_ns - self.lead_ns,
+            closes_ns=period.end_ns,
+            texts=texts,
+            rule=rule,
+            place=self.place,
         )
 
     def _usual_rules(self, period: Period, above: Decimal | None, tie: int) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.listing import RULES_WITH_DELAY
 from quorumbook.cluster.services.markets.model import MarketPlan
+from quorumbook.cluster.services.markets.sports.odds_rules import OtherRulesError
 from quorumbook.cluster.services.markets.sports.table import Matches
 
 
@@ -34,8 +35,10 @@ def _of_matches(table: Matches) -> str:
             "the maker has no starting odds, so whoever knows the favourite takes the subsidy. Add "
             "the table [matches.odds]"
         )
-    if table.odds_conflict:
-        return f"the maker quotes no match: {table.odds_conflict}"
+    try:
+        table.verify_odds()
+    except OtherRulesError as error:
+        return f"the maker quotes no match: {error}"
     if not table.odds.in_play:
         return ""
     if not (table.terms.taker_delay_ns and table.provider.live_scores):

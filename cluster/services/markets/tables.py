@@ -12,15 +12,9 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.runtime.parsing.delimited_text import DelimitedText, DelimitedTextError
 from quorumbook.cluster.runtime.parsing.written_numbers import is_decimal_mark
 from quorumbook.cluster.runtime.parsing.written_times import day_comes_first
-from quorumbook.cluster.services.markets.columns import (
-    OF_MATCHES,
-    OF_ROWS,
-    OF_SERIES,
-    TIMES,
-    Customs,
-    Row,
-)
+from quorumbook.cluster.services.markets.columns import TIMES, Customs, Row
 from quorumbook.cluster.services.markets.headings import read_headings
+from quorumbook.cluster.services.markets.keys import OF_MATCHES, OF_ROWS, OF_SERIES, OF_THE_FILE
 from quorumbook.cluster.services.markets.model import MarketsFileError, Place
 from quorumbook.cluster.services.markets.sports.parlay_settings import (
     ParlaySettings,
@@ -47,16 +41,6 @@ _TEXT_OR_COMMENT: Final = re.compile(
     re.DOTALL,
 )
 """The group has comments and long texts. Short texts are matched so that none begins in them."""
-_SECTIONS: Final = (
-    "markets",
-    "series",
-    "matches",
-    "defaults",
-    "timezone",
-    "resolvers",
-    "maker",
-    "parlays",
-)
 _NUMBERS: Final = ("price", "tick", "fees", "liquidity", "above")
 _NOT_MERGED: Final = ("market", "market_was", "price", "above")
 """These differ between the markets of an event, so an empty cell does not repeat the one above."""
@@ -76,32 +60,46 @@ class Tables(NamedTuple):
 
 def read_tables(file: Path, *, is_in_use: bool = False, folder: Path | None = None) -> Tables:
     """Return the rows of a file. Raises MarketsFileError."""
-    notes: list[str] = []
-    text = _text(file, notes)
-    customs = Customs(folder or file.absolute().parent, notes, time.time_ns(), is_in_use=is_in_use)
-    if file.suffix.lower() == ".toml" or _TOML_TABLE.search(text):
-        return _toml_tables(text, str(file), customs)
-    try:
-        return Tables(_csv_rows(text, str(file), customs), [], notes)
-    except DelimitedTextError as error:
-        raise MarketsFileError(f"{file}, line {error.line}: {error}") from error
-
-
-def _text(file: Path, notes: list[str]) -> str:
     try:
         content = file.read_bytes()
     except OSError as error:
         raise MarketsFileError(f"{file} cannot be read: {error.strerror}") from error
+    return tables_in(content, str(file), folder or file.absolute().parent, is_in_use=is_in_use)
+
+
+def tables_in(content: bytes, file: str, folder: Path | None, *, is_in_use: bool = False) -> Tables:
+    """Return the rows in the content of a file with that name. Raises MarketsFileError."""
+    notes: list[str] = []
+    text = _text(content, file, notes)
+    customs = Customs(folder, notes, time.time_ns(), is_in_use=is_in_use)
+    if file.lower().endswith(".toml") or _TOML_TABLE.search(text):
+        return _toml_tables(text, file, customs)
+    try:
+        return Tables(_csv_rows(text, file, customs), [], notes)
+    except DelimitedTextError as error:
+        raise MarketsFileError(f"{file}, line {error.line}: {error}") from error
+
+
+def tables_of_form(rows: Sequence[Mapping[str, str]], name: str) -> Tables:
+    """Return rows whose cells a person has typed into a form. Raises MarketsFileError."""
+    customs = Customs(None, [], time.time_ns())
+    found = [Row(values, Place(name, line), customs) for line, values in enumerate(rows, start=1)]
+    for row in found:
+        _require_known(row.values, OF_ROWS, row.place)
+    return Tables(found, [], customs.notes)
+
+
+def _text(content: bytes, file: str, notes: list[str]) -> str:
     if content.startswith(_WORKBOOKS):
         raise MarketsFileError(f"{file} is a workbook; save the table as CSV")
     try:
-        return decode(content, str(file))
+        return decode(content, file)
     except TextFileError as error:
         text = content.decode("cp1252", errors="replace")  # Excel's plain "CSV" on Windows.
         if "\ufffd" in text or _NOT_WESTERN.search(text):
             raise MarketsFileError(str(error)) from error
         notes.append("the file is not UTF-8 and is read as Windows-1252")
-        return decode(text.encode(), str(file))
+        return decode(text.encode(), file)
 
 
 def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:
@@ -137,7 +135,7 @@ def _toml_tables(text: str, file: str, customs: Customs) -> Tables:
         raise MarketsFileError(f"{file} is not valid TOML: {toml_fault(text, error)}") from error
     places = _places(text, file)
     top = places[""][0]
-    _require_known(document, _SECTIONS, top)
+    _require_known(document, OF_THE_FILE, top)
     for name in ("defaults", "resolvers", "maker"):
         if not isinstance(document.setdefault(name, {}), dict):
             raise top.error(name, f"write it as a table: [{name}]")

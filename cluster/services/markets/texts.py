@@ -1,10 +1,10 @@
 """The catalogue for programs other than the web process. None has to have run before."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import Final
+from typing import Final, TypeVar
 
 import orjson
 
@@ -22,6 +22,7 @@ from quorumbook.cluster.runtime.catalogue.tables import (
     Kind,
     Subjects,
     entries_of,
+    entry_titles,
     own_entry,
     write_entry,
     write_picture,
@@ -33,6 +34,7 @@ from quorumbook.cluster.services.markets.safeguards import rule_columns
 from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
 from quorumbook.cluster.services.markets.source import repair_text, source_in_use
 
+_T = TypeVar("_T")
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 
 
@@ -66,20 +68,28 @@ class CatalogueAccess:
 
     def entries(self, subjects: Subjects) -> dict[Key, Entry]:
         """Return the entries about some events and markets. This creates and changes nothing."""
-        if not self._address.startswith(POSTGRESQL) and not Path(self._address).exists():
-            return {}
         keys = [(Kind.EVENT.value, number) for number in subjects.events]
         keys += [(Kind.MARKET.value, number) for number in subjects.markets]
+        return {
+            (kind, number): entry
+            for (kind, number), entry in self._read(entries_of, keys).items()
+            if not entry["subject"] or subjects.owns(Kind(kind), number, entry["subject"])
+        }
+
+    def titles(self, keys: list[Key]) -> dict[Key, str]:
+        """Return titles to search in. After a restore, one may be that of a lost market."""
+        return self._read(entry_titles, keys)
+
+    def _read(
+        self, read: Callable[[Transaction, list[Key]], dict[Key, _T]], keys: list[Key]
+    ) -> dict[Key, _T]:
+        if not self._address.startswith(POSTGRESQL) and not Path(self._address).exists():
+            return {}
         with closing(open_database(self._address, create=False, limits=_AT_ONCE)) as database:
             if database.version(SCHEMA) < len(MIGRATIONS):
                 return {}
             with database.transaction(read_only=True) as transaction:
-                found = entries_of(transaction, keys)
-        return {
-            (kind, number): entry
-            for (kind, number), entry in found.items()
-            if entry["subject"] in {"", subjects.of(Kind(kind), number)}
-        }
+                return read(transaction, keys)
 
     def close(self) -> None:
         """Close the connections."""
@@ -97,7 +107,7 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
         entry["period_end"] = str(period.end_ns)
     if market and market.starts_ns and not market.rule:
         entry["game_start"] = str(market.starts_ns)
-    if market and market.rule and market.rule.above is not None:
+    if market and market.rule and market.rule.above is not None and not market.rule.range:
         entry["price_to_beat"] = f"{market.rule.above:f}"
     if market and market.rule:
         entry["resolver_rule"] = orjson.dumps(rule_columns(market.rule)).decode()

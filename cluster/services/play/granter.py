@@ -90,7 +90,7 @@ class GranterStatus:
         return self.failure or "; ".join(filter(None, (one() for one in self.parts)))
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         waited = max(0, now_ms() - self.waits_since) / 1_000 if self.waits_since else 0
         yield from gauges(
             PREFIX,

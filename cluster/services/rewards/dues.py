@@ -2,6 +2,9 @@
 
 The vault, or for play money the log, says what was paid. The database only has a copy, so restoring
 an older one repeats no payment.
+
+Paying by totals also corrects errors: if a day is calculated differently after a restore, the next
+payment makes up the difference.
 """
 
 import time

@@ -43,7 +43,7 @@ class PayerStatus:
         return failure or (late if self.behind_seconds > LATE_SECONDS else "")
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         yield from gauges(
             PREFIX,
             ("ready", "1 while it calculates and can pay", not self.trouble()),

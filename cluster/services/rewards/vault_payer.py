@@ -2,6 +2,9 @@
 
 Each transaction is noted before it is signed. Its owner then gets no other, from any wallet, until
 its nonce is used in a final block, and the payments up to that block are copied.
+
+A marker at the end of the calldata identifies a payment, whichever wallet has made it. The vault
+ignores those bytes, so this needs no contract of its own.
 """
 
 import asyncio

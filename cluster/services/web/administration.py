@@ -8,14 +8,23 @@ from random import Random
 
 from quorumbook.client import Client, NotConnectedError
 from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.client.local_cluster import find_vault
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
-from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, write_entry, write_picture
-from quorumbook.cluster.runtime.local.deployment import open_deployment
+from quorumbook.cluster.runtime.catalogue.tables import (
+    CatalogueError,
+    Kind,
+    Subjects,
+    own_entry,
+    write_entry,
+    write_picture,
+)
+from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
+from quorumbook.cluster.runtime.local.own_key import own_key_file
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.clients import find_access, trade
+from quorumbook.cluster.runtime.venue.clients import find_access, read, trade
 from quorumbook.cluster.runtime.venue.market_rules import change_terms
 from quorumbook.cluster.runtime.venue.roles import has_rules
 from quorumbook.cluster.services.web.admission.terms import Acceptance, find_acceptances
@@ -29,11 +38,13 @@ from quorumbook.cluster.services.web.installation import (
 )
 from quorumbook.cluster.services.web.login.local_copy import FILE, LocalCopy
 from quorumbook.cluster.services.web.login.logins import (
+    TOKEN_SECONDS,
     key_secret,
     new_key,
     new_operator_token,
     read_networks,
 )
+from quorumbook.cluster.services.web.login.readers import new_reader_token
 from quorumbook.cluster.services.web.login.refusals import Refusals, RefusedAttempt
 from quorumbook.cluster.services.web.login.seals import has_seal, sealed
 from quorumbook.cluster.services.web.login.tables import (
@@ -46,6 +57,8 @@ from quorumbook.cluster.services.web.login.tables import (
 )
 from quorumbook.cluster.services.web.processes import STOPPED, find_web, health_of
 from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.sold_rules import refuse_rewritten_rules
 from quorumbook.cluster.services.web.venue.owners import owner_text
 
 
@@ -199,6 +212,10 @@ def describe(
         subjects = asyncio.run(_subjects(data, store))
         if subjects is not None and not subjects.of(kind, number):
             raise DeploymentError(f"there is no {kind.value} {number}")
+        if "rules" in changes:
+            with store.database.transaction(read_only=True) as transaction:
+                old = own_entry(transaction, kind, number, subjects).get("rules", "")
+            _check_rules(data, subjects, (kind, number), old, changes["rules"])
         with store.database.transaction() as transaction:
             shown = {"picture": write_picture(transaction, picture.read_bytes())} if picture else {}
             entry = write_entry(transaction, kind, number, {**changes, **shown}, subjects)
@@ -206,6 +223,17 @@ def describe(
     if kind is Kind.MARKET and "rules" in changes and is_early:
         trade(data, record_rules)
     return entry
+
+
+def _check_rules(
+    data: Path, subjects: Subjects | None, key: tuple[Kind, int], old: str, new: str
+) -> None:
+    if subjects is not None:
+        read(data, lambda client: refuse_rewritten_rules(client, subjects, key, old, new))
+    elif new != old and find_vault(data):
+        raise CatalogueError(
+            "with real money, the rules are checked against the log: start the nodes"
+        )
 
 
 def operator_address(data: Path) -> str:
@@ -218,6 +246,18 @@ def operator_address(data: Path) -> str:
     if settings is None:
         raise DeploymentError(f"no web process has its settings in {data}: name them with --config")
     return f"{settings.url}/operator#{token}"
+
+
+def reader_address(data: Path, url: str) -> str:
+    """Return an address that logs a browser in with this machine's key, to read only.
+
+    Without a `url`, it is that of the web processes here. Raises DeploymentError.
+    """
+    settings = None if url else find_settings(data)
+    if not (url := settings.url if settings else url).startswith(("https://", "http://")):
+        raise DeploymentError("name the site with --url, such as https://trade.example")
+    key, origin = read_key(own_key_file(data, sends=False)), origin_of(url)
+    return f"{origin}/operator#{new_reader_token(key, origin, now_ms() + TOKEN_SECONDS * 1_000)}"
 
 
 def _end_all(

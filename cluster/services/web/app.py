@@ -47,6 +47,7 @@ from quorumbook.cluster.services.web.routes import (
     catalogue_editing,
     development_wallet,
     devices,
+    embeds,
     leaderboard,
     money,
     operator,
@@ -72,6 +73,7 @@ from quorumbook.cluster.services.web.routes import (
     settlements,
     shares,
     statement,
+    support,
     system,
 )
 from quorumbook.cluster.services.web.services import Services
@@ -87,8 +89,8 @@ _TOPICS: Final = (
     *(statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),
-    *(requests, questions, members, invitations, webhook, public_record),
-    *(access, breaks, catalogue_editing, development_wallet, operator, revenue, system),
+    *(embeds, requests, questions, members, invitations, webhook, public_record),
+    *(access, breaks, catalogue_editing, development_wallet, operator, revenue, support, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
 _OF_VISITOR: Final = frozenset({("GET", "/v1/session"), ("GET", "/v1/access")})

@@ -9,11 +9,14 @@ from functools import lru_cache
 from typing import Final, NamedTuple, TypeVar
 
 import orjson
+import structlog
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.change_log import read_changes
+from quorumbook.cluster.runtime.catalogue.notes import NOTE_PREFIX, note_texts
+from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.questions import is_question
 from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS as STORE_SECONDS
 from quorumbook.cluster.runtime.catalogue.store import Store, too_slow
@@ -34,7 +37,12 @@ from quorumbook.cluster.runtime.catalogue.tables import (
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.runtime.catalogue.waiting_rules import RULES_PREFIX
 from quorumbook.cluster.services.web.fairness.metering import shared_task
-from quorumbook.cluster.services.web.side_names import checked_names, contradicts, is_up_or_down
+from quorumbook.cluster.services.web.side_names import (
+    checked_line,
+    checked_names,
+    contradicts,
+    is_up_or_down,
+)
 from quorumbook.cluster.services.web.views.about import (
     MS,
     About,
@@ -51,6 +59,7 @@ FRESH_SECONDS: Final = 600.0
 """How often all entries are read, for what was written with the database's triggers turned off."""
 WAIT_SECONDS: Final = 1.0
 """How long after its start a reading is waited for."""
+_log = structlog.get_logger()
 _Found = TypeVar("_Found")
 _Numbers = dict[str, set[int]]
 """Of events and markets, by kind."""
@@ -126,11 +135,13 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         evidence=tuple(
             (one["price"], Evidence(digest, one["text"]))
             for digest, one in orjson.loads(entry["evidence"] or "{}").items()
-            if not digest.startswith(RULES_PREFIX)
+            if not digest.startswith((RULES_PREFIX, NOTE_PREFIX))
         ),
+        note_texts=note_texts(entry),
         changes=changes,
         up_or_down=bool(period and rule.get("starts")) and is_up_or_down(name),
         sides=sides,
+        line=checked_line(name, rule),
         postponed="match" in rule and not entry["game_start"],
     )
 
@@ -263,7 +274,7 @@ class Catalogue:
     def _entry(self, kind: Kind, number: int) -> Entry | None:
         """Return an entry, unless it is about an earlier holder of the number."""
         entry = self._entries.get((kind.value, number))
-        if entry and entry["subject"] and entry["subject"] == self._subjects().of(kind, number):
+        if entry and entry["subject"] and self._subjects().owns(kind, number, entry["subject"]):
             return entry
         return None
 
@@ -272,11 +283,16 @@ class Catalogue:
         entry, key = self._entry(kind, number), (kind.value, number)
         if entry is None:
             return About(slug_of(name, number), name)
-        if key not in self._abouts:
+        if key not in self._abouts or not self._abouts[key].title:  # A placeholder gets a name.
             # The log says whether a moderator has asked it, so the database alone hides no name.
             _, events, markets = self._subjects()
             event = events[number if kind is Kind.EVENT else markets[number].event]
-            self._abouts[key] = _about(entry, number, name, may_hide=is_question(event.name))
+            try:
+                self._abouts[key] = _about(entry, number, name, may_hide=is_question(event.name))
+            except (ValueError, LookupError, TypeError, AttributeError):
+                # Several logins write the catalogue, and one bad entry must not break every list.
+                _log.warning("catalogue_entry_damaged", kind=kind.value, number=number)
+                self._abouts[key] = About(slug_of(name, number), name)
         return self._abouts[key]
 
     def title(self, record: EventRecord | MarketRecord) -> str:
@@ -284,7 +300,8 @@ class Catalogue:
         entry = self._entry(
             Kind.EVENT if isinstance(record, EventRecord) else Kind.MARKET, record.number
         )
-        if entry and MATCH_MARKET.fullmatch(record.name) and isinstance(record, MarketRecord):
+        is_generated = MATCH_MARKET.fullmatch(record.name) or range_in(record.name)
+        if entry and is_generated and isinstance(record, MarketRecord):
             return self.about(Kind.MARKET, record.number, record.name).title
         return (entry and entry["title"]) or record.name
 

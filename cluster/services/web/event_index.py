@@ -1,17 +1,19 @@
 """The events that are not archived, in the order in which lists show them."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from math import log
 from operator import attrgetter, mul
 from typing import Final, NamedTuple
 
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.client.search_words import Term, searchable, telling_terms
+from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX
 from quorumbook.cluster.runtime.catalogue.tables import Key
 from quorumbook.cluster.services.web.catalogue import Catalogue, Kind
 from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, parts_of
 from quorumbook.cluster.services.web.venue.market_lists import SETTLED_STATES
 from quorumbook.cluster.services.web.venue.markets import Markets
+from quorumbook.cluster.services.web.venue.match_events import is_of_lines
 from quorumbook.cluster.services.web.views.about import SeriesPeriod
 from quorumbook.node.domain.terms import MarketState
 
@@ -36,11 +38,14 @@ class Row(NamedTuple):
 
     number: int
     volume: int
+    """In lots, without the trades of wallets that mostly trade with each other."""
     stage: str
     category: str
     period: SeriesPeriod | None
     starts_ns: int = 0
     """When a match begins; 0 for other events."""
+    is_of_lines: bool = False
+    """Lists show these markets in their match."""
 
     @property
     def is_match(self) -> bool:
@@ -65,6 +70,9 @@ class EventIndex:
         self._categories: dict[str, int] = {}
         self._matches: dict[str, int] = {}
         self._texts: dict[int, str] = {}
+        self._lines: dict[str, int] = {}
+        """The events of lines, by their name."""
+        self._flagged_lots: Mapping[int, int] = {}
         catalogue.on_change = self._note_entry
 
     @property
@@ -129,12 +137,22 @@ class EventIndex:
         number = event.number
         about = self._catalogue.about(Kind.EVENT, number, event.name)
         starts_ns = 0
-        if markets := self._markets.of_event.get(number):
+        if markets := self._markets.of_event.get(number, []):
             first = self._markets.markets[markets[0]]
             starts_ns = self._catalogue.about(Kind.MARKET, markets[0], first.name).game_start_ns
+        flagged = sum(self._flagged_lots.get(market, 0) for market in markets)
+        volume = max(0, self.volume(number) - flagged)  # The history may be ahead of the tickers.
+        stage = self.stage(number)
         return Row(
-            number, self.volume(number), self.stage(number), about.category, about.series, starts_ns
+            number, volume, stage, about.category, about.series, starts_ns, is_of_lines(event)
         )
+
+    def discount(self, flagged_lots: Mapping[int, int]) -> None:
+        """Leave so many lots of each market out of the order, in place of those before."""
+        changed = {market for market, _ in flagged_lots.items() ^ self._flagged_lots.items()}
+        records = filter(None, map(self._markets.markets.get, changed))
+        self._outdated.update(record.event for record in records)
+        self._flagged_lots = flagged_lots
 
     def text(self, number: int) -> str:
         """Return what a search looks in, case-folded. It is made at the first search."""
@@ -145,7 +163,9 @@ class EventIndex:
             names = (catalogue.title(markets.markets[one]) for one in own)
             titles = " ".join((about.title, *names))
             self._texts[number] = searchable(titles, f"{about.category} {about.description}")
-        return self._texts.get(number, "")
+        text, held = self._texts.get(number, ""), markets.events.get(number)
+        lines = held and self._lines.get(held.name + LINES_SUFFIX)
+        return f"{text} {self.text(lines)}" if lines else text
 
     async def with_words(self, events: Sequence[int], words: Iterable[str]) -> list[int]:
         """Return the events whose texts have all these case-folded words. Call `rows` first."""
@@ -241,8 +261,21 @@ class EventIndex:
         if outdated or not current:
             self._sort()
 
+    def _with_lines(self, row: Row) -> Row:
+        """Return the row of a match with its lines' volume. It is not over while they wait."""
+        number = self._lines.get(self._markets.events[row.number].name + LINES_SUFFIX)
+        if number is None:
+            return row
+        lines = self._by_number[number]
+        stage = lines.stage if row.stage == "over" and lines.stage != "new" else row.stage
+        return row._replace(volume=row.volume + lines.volume, stage=stage)
+
     def _sort(self) -> None:
-        self._rows = sorted(self._by_number.values(), key=_BY_VOLUME, reverse=True)
+        events = self._markets.events
+        of_lines = (row.number for row in self._by_number.values() if row.is_of_lines)
+        self._lines = {events[number].name: number for number in of_lines}
+        listed = (self._with_lines(row) for row in self._by_number.values() if not row.is_of_lines)
+        self._rows = sorted(listed, key=_BY_VOLUME, reverse=True)
         self._series, self._categories, self._matches = {}, {}, {}
         for row in self._rows:
             if row.period:

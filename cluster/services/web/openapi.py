@@ -13,6 +13,7 @@ from quorumbook.cluster.services.web.serving.shared_endpoint import AgeQuery, is
 from quorumbook.cluster.services.web.stream.messages import MESSAGES, ErrorMessage
 from quorumbook.cluster.services.web.stream.order_messages import COMMANDS
 from quorumbook.cluster.services.web.views.account_event_types import ACCOUNT_EVENTS
+from quorumbook.cluster.services.web.views.order_views import Pending
 
 _PARAMETER: Final = re.compile(r"\{(\w+)(?::(\w+))?\}")
 _TEMPLATE: Final = "#/components/schemas/{name}"
@@ -61,7 +62,7 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
     """Return the document."""
     every = list(operations)
     types = [one for each in every for one in (each.body, each.answer, each.query) if one]
-    types += [*COMMANDS, *MESSAGES, *ACCOUNT_EVENTS, ProblemAnswer]
+    types += [*COMMANDS, *MESSAGES, *ACCOUNT_EVENTS, Pending, ProblemAnswer]
     _, schemas = msgspec.json.schema_components(types, ref_template=_TEMPLATE)
     _mark_optional_fields(schemas, [*COMMANDS, *(one.body for one in every if one.body)])
     # The server writes these events as dictionaries, because it leaves out what it does not know.

@@ -14,36 +14,31 @@ from starlette.types import Receive, Scope, Send
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.services.web.http.headers import combine
+from quorumbook.cluster.services.web.http.page_headers import PAGE_HEADERS, POLICY
 from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.cluster.services.web.http.shared_answers import Content
 from quorumbook.cluster.services.web.link_previews import preview_tags
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.site.appearance import Appearance
 
-POLICY: Final = (
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
-    "connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; "
-    "frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types lit-html"
-)
-_HEADERS: Final = {
-    "Content-Security-Policy": POLICY,
-    "X-Content-Type-Options": "nosniff",
-    "Referrer-Policy": "no-referrer",
-}
-_FOR_EVER: Final = {**_HEADERS, "Cache-Control": "max-age=31536000, immutable"}
-_BRIEFLY: Final = {**_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
+EMBED_POLICY: Final = POLICY.replace("frame-ancestors 'none'; ", "")
+"""Only embed.html may be framed. It has no login and no action that a click could trigger."""
+_FOR_EVER: Final = {**PAGE_HEADERS, "Cache-Control": "max-age=31536000, immutable"}
+_BRIEFLY: Final = {**PAGE_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
 _WAY_OUT: Final = {**_BRIEFLY, "Content-Security-Policy": "frame-ancestors 'none'"}
 """The rest of its policy is in the file, because it must hold on other hosts too."""
-_NEVER: Final = {**_HEADERS, "Cache-Control": "no-store"}
+_EMBEDDED: Final = {**_BRIEFLY, "Content-Security-Policy": EMBED_POLICY}
+_NEVER: Final = {**PAGE_HEADERS, "Cache-Control": "no-store"}
 PAGE_NAMES: Final = (
     *("events", "sports", "search", "parlay", "leaderboard", "portfolio", "agents"),
     *("account", "login", "operator", "moderate", "members"),
 )
-"""The proxy's configuration in docs/exchange/passkeys.md lists them too."""
+"""The proxy's configuration in docs/operate/site.md lists them too."""
 _PAGES: Final = re.compile(
     rf"(index\.html|(events|series|moderate|members)/[^/]+|{'|'.join(PAGE_NAMES)})?/?"
 )
 """The paths that page/src/main.ts shows something for."""
+_EMBEDS: Final = re.compile(r"(embed|overlay)/(events|series)/[^/]+")
 _TITLE: Final = b"<title>Quorumbook</title>"
 _ICON: Final = b'<link rel="icon" href="/icon.svg" />'
 _MISSING: Final = b"The trading page is not built here. The API is described at /docs.\n"
@@ -71,7 +66,10 @@ class Pages:
             str(file.relative_to(folder)): file.read_bytes()
             for file in folder.rglob("*")
             if file.is_file()
+            and file.parent != folder / "desk"  # Only `quorumbook desk` serves it.
         }
+        if "embed.html" in built:
+            built["embed.html"] = built["embed.html"].replace(_ICON, self._appearance.tags.encode())
         self._files: Mapping[str, Content] = {
             path: Content(plain) for path, plain in (built | self._appearance.files).items()
         }
@@ -93,6 +91,9 @@ class Pages:
             headers = _WAY_OUT if path == "way-out.html" else headers
             kind = guess_type(path)[0] or "application/octet-stream"
             return file_response(content, kind, headers, asked)
+        if _EMBEDS.fullmatch(path) and (embed := self._files.get("embed.html")):
+            # It is the same for every event, so it shows nothing of a closed exchange.
+            return file_response(embed, "text/html", _EMBEDDED, asked)
         index = self._files.get("index.html")
         if index is None:
             return Response(_MISSING, 404, _NEVER, "text/plain")

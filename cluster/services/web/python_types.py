@@ -20,7 +20,7 @@ _WANTED: Final = {
     "prices": ("Book", "BookUpdate", "PastBook", "Trade", "Candles"),
     "orders": ("Placed", "CancelledAll", "OpenOrder", "RecordedOrder", "OwnFill"),
     "parlays": ("LegsOnOffer", "Parlay", "ParlayPreview", "ParlayTrade"),
-    "account": ("Approval", "Activity", "AccountSnapshot", "AccountUpdate", "Portfolio"),
+    "account": ("Approval", "Activity", "AccountSnapshot", "AccountUpdate", "Portfolio", "Profit"),
 }
 """By module. Each also gets the classes that these use, unless an earlier module has them."""
 _AMOUNTS: Final = frozenset(
@@ -29,23 +29,28 @@ _AMOUNTS: Final = frozenset(
     max_payout min_price min_stake no no_locked no_max_payout no_price open_interest paid payout
     positions_value price profit remaining reserved rested result returned shares shares_without_bid
     spent stake tick total value volume withdrawing without_bid yes yes_locked yes_max_payout
-    yes_price agents_profit agents_value parlays_value realized to_win""".split()  # noqa: SIM905 - shorter
+    yes_price agents_profit agents_value parlays_value realized to_win number""".split()  # noqa: SIM905 - shorter
 )
 _TEXTS: Final = frozenset(
     """address away before category client_order_id clock currency description event_name
     funding_url hash home id interval kind label last_side liquidity log_name name order_id
     parlay_state period picture play_currency previous price_to_beat reason rpc rules rules_hash
-    shape sides slug source source_url state status successor text usdc withdrawal""".split()  # noqa: SIM905 - shorter
+    shape sides slug source source_url state status successor text usdc winner withdrawal""".split()  # noqa: SIM905 - shorter
 )
 """A new field must be added here or above, so that no amount stays a text by mistake."""
 _SUMMARY_MAX: Final = 90
 _TIMES: Final = ("time", "at", "late_since", "waits_until")
-_ROWS: Final = {2: "Level", 3: "LevelChange", 6: "TradedCandle"}
-"""Lists in which each place has its own meaning, by their length."""
+_ROWS: Final = {
+    ("string", "string"): "Level",
+    ("integer", "string"): "ProfitPoint",
+    ("enum", "string", "string"): "LevelChange",
+    ("integer", *5 * ["string"]): "TradedCandle",
+}
+"""Lists in which each place has its own meaning, by the types of their places."""
 _PLAIN: Final = {"integer": "int", "number": "float", "boolean": "bool", "null": "None"}
 _OF_OTHERS: Final = (
     {"dataclasses": ["dataclass"], "decimal": ["Decimal"]},
-    {"quorumbook.client.web.values": ["Level", "LevelChange", "Time", "TradedCandle"]},
+    {"quorumbook.client.web.values": ["Time", *_ROWS.values()]},
 )
 _HEAD: Final = """\
 # Generated from the OpenAPI document. Do not edit.
@@ -99,7 +104,7 @@ class _Writer:
                 return self._class("AccountEvent", self._merged(choices))
             return " | ".join(self._type(field, one) for one in choices)
         if "prefixItems" in schema:
-            return _ROWS[len(schema["prefixItems"])]
+            return _ROWS[tuple(place.get("type", "enum") for place in schema["prefixItems"])]
         if schema.get("type") == "array":
             return f"list[{self._type(field, schema['items'])}]"
         return _simple(field, schema)

@@ -33,8 +33,10 @@ from quorumbook.cluster.services.web.fairness.overload import Overload
 from quorumbook.cluster.services.web.fairness.owner_rates import OwnerRates
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.services.web.fairness.unsent_orders import UnsentOrders
+from quorumbook.cluster.services.web.flagged_volume import keep_discounting_flagged_volume
+from quorumbook.cluster.services.web.gas_recording import keep_recording_gas
 from quorumbook.cluster.services.web.heartbeats import Heartbeats
-from quorumbook.cluster.services.web.http.callers import Access, Caller, Weight
+from quorumbook.cluster.services.web.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.http.headers import Proxies
 from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.cluster.services.web.http.shared_answers import SharedAnswers
@@ -42,6 +44,7 @@ from quorumbook.cluster.services.web.kept_lists import KeptLists
 from quorumbook.cluster.services.web.leaderboard import Leaderboard
 from quorumbook.cluster.services.web.login.logins import Logins
 from quorumbook.cluster.services.web.login.permissions import open_permissions
+from quorumbook.cluster.services.web.login.readers import Readers
 from quorumbook.cluster.services.web.login.refusals import Refusals
 from quorumbook.cluster.services.web.login.server_key import ServerKey, read_server_key
 from quorumbook.cluster.services.web.login.unused_keys import UnusedKeys
@@ -71,6 +74,7 @@ from quorumbook.cluster.services.web.venue.owners import Owners
 from quorumbook.cluster.services.web.venue.past import LIMITS as HISTORY_LIMITS
 from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.cluster.services.web.venue.pauses import Pauses
+from quorumbook.cluster.services.web.venue.program_addresses import gas_payers
 from quorumbook.cluster.services.web.venue.queue_feed import follow_queues
 from quorumbook.node.telemetry.histogram import Histogram
 
@@ -141,7 +145,7 @@ class Services:
         self.house: Final = House(self.store, client.queries, self.markets, clock)
         self.pauses: Final = Pauses(client.queries, client.vault, clock)
         self._adoption = Adoption(self.store, self._reader, self.permissions.refresh)
-        self.catalogue: Final = Catalogue(self.store, clock, self._subjects, self._adoption.now)
+        self.catalogue: Final = Catalogue(self.store, clock, self.subjects, self._adoption.now)
         self.index: Final = EventIndex(self.markets, self.catalogue, clock)
         self.kept_lists: Final = KeptLists(self.markets.markets, clock)
         self.leaderboard: Final = Leaderboard(self.store, self.owners, self.past, clock)
@@ -156,6 +160,7 @@ class Services:
             self._adoption.now,
             self.shares,
             self._unused_keys,
+            readers=Readers(client.queries, clock),
         )
         self.account_feeds: Final = KeptFeeds(
             partial(follow_orders, self.exchange), settings.accounts, "accounts"
@@ -202,6 +207,11 @@ class Services:
             self.keep_running(part.run())
         if self.chain is not None:
             self.vault_condition.look_if_due()
+            payers = partial(gas_payers, self.settings, self._own_client.queries)
+            self.keep_running(keep_recording_gas(self.store, payers))
+        self.keep_running(
+            keep_discounting_flagged_volume(self.settings, self.past, self.markets, self.index)
+        )
         self.keep_running(self.permissions.keep_removing_old_rows())
         self.keep_running(keep_forgetting_empty_wallets(self.store, self.owners))
         self.keep_running(keep_saving_season_totals(self.store, self.owners))
@@ -249,7 +259,7 @@ class Services:
         self.logins.admit(caller, weight)
         if weight is Weight.READ:
             share.take(Quota.READS)
-            asker.set(0 if caller.access >= Access.OPERATOR else share.name)  # For the history.
+            asker.set(0 if caller.sees_everything else share.name)  # For the history.
         elif weight is Weight.WRITE:
             share.take(Quota.WRITES)
 
@@ -317,7 +327,8 @@ class Services:
         found = await self.past.read(partial(placing_times, account, orders))
         return sorted(one // 10**6 for one in found) if len(found) == len(orders) else None
 
-    def _subjects(self) -> Subjects:
+    def subjects(self) -> Subjects:
+        """Return what identifies the events and markets that the process holds."""
         return Subjects(self.owners.cluster, self.markets.events, self.markets.markets)
 
     def _reader(self) -> Reader:

@@ -1,4 +1,8 @@
-"""Hands an HTTP connection over to picows, which serves WebSockets faster than uvicorn does."""
+"""Hands an HTTP connection over to picows, which serves WebSockets faster than uvicorn does.
+
+It relies on classes of uvicorn and picows that are not public. The tests of the streams notice a
+change.
+"""
 
 import asyncio
 import logging

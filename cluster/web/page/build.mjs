@@ -61,13 +61,10 @@ const oneSharedFile = {
   },
 };
 
-const { outputFiles, metafile } = await build({
-  entryPoints: ['src/start.ts', 'src/page.css'],
+const BUNDLING = {
   entryNames: '[name]-[hash]', // another name for other content: browsers may keep each file for ever
   outdir: 'assets',
   bundle: true,
-  splitting: true, // what `import()` names is loaded on demand
-  plugins: [oneSharedFile],
   metafile: true,
   minify: true,
   legalComments: 'none', // licenses.txt has them whole
@@ -75,16 +72,39 @@ const { outputFiles, metafile } = await build({
   target: BROWSERS.map(([name, version]) => name + version.join('.')),
   define: { LANGUAGE_FILES: JSON.stringify(languageFiles) },
   write: false,
+};
+const { outputFiles, metafile } = await build({
+  ...BUNDLING,
+  entryPoints: ['src/start.ts', 'src/page.css'],
+  splitting: true, // what `import()` names is loaded on demand
+  plugins: [oneSharedFile],
 });
 
 for (const { path, contents } of outputFiles)
   if (path.endsWith('.js')) files.set(`assets/${basename(path)}`, Buffer.from(contents));
+const outputOf = (outputs, ending) => outputs.find(({ path }) => path.endsWith(ending)).contents;
 // esbuild leaves light-dark() as it is.
-const styles = transform({
-  code: outputFiles.find(({ path }) => path.endsWith('.css')).contents,
-  minify: true,
-  targets: Object.fromEntries(BROWSERS.map(([name, [major, minor]]) => [name, (major << 16) | (minor << 8)])),
-});
+const stylesIn = (outputs) =>
+  transform({
+    code: outputOf(outputs, '.css'),
+    minify: true,
+    targets: Object.fromEntries(BROWSERS.map(([name, [major, minor]]) => [name, (major << 16) | (minor << 8)])),
+  }).code;
+
+// Embeds have their own script, so that a framed page contains no wallet and no ticket.
+const embed = await build({ ...BUNDLING, entryPoints: ['src/embed/embed.ts', 'src/embed/embed.css'] });
+const embedPage = readFileSync('src/embed/embed.html', 'utf8')
+  .replace('embed.ts', addAsset('embed.js', outputOf(embed.outputFiles, '.js')))
+  .replace('embed.css', addAsset('embed.css', stylesIn(embed.outputFiles)));
+files.set('embed.html', Buffer.from(embedPage));
+
+// `quorumbook desk` serves this folder on a person's own computer. The web server leaves it out.
+const desk = await build({ ...BUNDLING, entryPoints: ['src/desk/desk.ts', 'src/desk/desk.css'] });
+files.set('desk/index.html', readFileSync('src/desk/desk.html'));
+files.set('desk/desk.js', Buffer.from(outputOf(desk.outputFiles, '.js')));
+files.set('desk/desk.css', Buffer.from(stylesIn(desk.outputFiles)));
+files.set('desk/icon.svg', readFileSync('src/pictures/icon.svg'));
+
 const madeFrom = (source) => Object.keys(metafile.outputs).find((name) => metafile.outputs[name].entryPoint === source);
 const [script, main] = ['src/start.ts', 'src/main.ts'].map(madeFrom);
 // Without these links, a browser would ask for the shared parts only after it has read the script.
@@ -96,7 +116,7 @@ const preloads = [...new Set([main, ...shared.map(({ path }) => path)])].map(
 );
 const html = readFileSync('src/index.html', 'utf8')
   .replace('start.ts', script)
-  .replace('page.css', addAsset('page.css', styles.code))
+  .replace('page.css', addAsset('page.css', stylesIn(outputFiles)))
   .replace('<script', `${preloads.join('')}<script`);
 const packages = Object.values(metafile.outputs)
   .flatMap(({ inputs }) => Object.keys(inputs))

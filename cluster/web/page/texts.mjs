@@ -4,8 +4,8 @@ import { ancestor } from 'acorn-walk';
 import { transformSync } from 'esbuild';
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** The pages of operators and moderators are English. */
-const ENGLISH_ONLY = /^(operator|moderator)\/|demo-strip/;
+/** The pages of operators, moderators and market staff are English. */
+const ENGLISH_ONLY = /^(operator|moderator|desk)\/|demo-strip/;
 const OPTIONS = { loader: 'ts', tsconfigRaw: readFileSync('tsconfig.json', 'utf8') };
 
 /** Returns the English texts, and a message for each template that has words outside `msg`. */

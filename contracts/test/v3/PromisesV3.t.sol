@@ -6,7 +6,7 @@ import {DailyLimitV3} from "../../src/v3/DailyLimitV3.sol";
 import {MigrationV3} from "../../src/v3/MigrationV3.sol";
 import {FixtureV3} from "./FixtureV3.sol";
 
-/// The promises that version 2 breaks. docs/exchange/old-vaults.md lists them as its known limits.
+/// The promises that version 2 breaks. docs/operate/old-vaults.md lists them as its known limits.
 /// forge-config: default.isolate = true
 contract PromisesV3Test is FixtureV3 {
     function test_owners_have_14_days_against_guardian_and_quorum() external {

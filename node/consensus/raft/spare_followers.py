@@ -1,6 +1,9 @@
 """Followers that a majority does not need for the next entry, and that get entries in batches.
 
 Only the time of sending changes. What counts as committed does not.
+
+That saves processor time and syncs where nodes share a machine. Between machines it only costs,
+because a commit no longer gets the faster of two answers.
 """
 
 from typing import Final

@@ -1,4 +1,9 @@
-"""Agents: an owner gives a key a budget. The agent may reduce it, and either may end it."""
+"""Agents: an owner gives a key a budget. The agent may reduce it, and either may end it.
+
+Spend counts fills, and what open orders could still cost. Counted at entry, a quote that moves
+would use up the budget without buying. A sale counts at the larger of price and 1 - price, because
+whoever sells at 0.01 may give away 0.99.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 An approval is an agent whose key nobody can sign for. The broker's commands are executed in its
 name. As with key registrations, the leader and the audit verify the wallet's signature.
+
+The bytes of that key are a hash with the owner's nonce. If they were known in advance, anybody
+could register them first and block the approval.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 A heartbeat only moves a deadline, so it costs the same however many orders rest. A broker places
 the orders of several programs with one key. It tells them apart by a tag: the digits of an order's
 expiry below a millisecond.
+
+Such a tag needs no field in an order, and no index that every order would pay for. The dead man's
+switch would not do, because it covers a whole account.
 """
 
 from __future__ import annotations

@@ -91,7 +91,7 @@ def revoke(state: State, key: Key) -> None:
     state.touch(key.page)
     if key.role == terms.OPERATOR and key.kill_switch is None:
         state.operator_count -= 1
-    if key.role == terms.OPERATOR:
+    if key.role == terms.OPERATOR or key.role == terms.STAFF:
         state.protection.votes.drop_key(key.number)
     if key.role == terms.REPLICA:
         state.registers.replica_count -= 1

@@ -104,7 +104,7 @@ def check_stop(state: State, sender: Key, frame: bytes, offset: i64) -> Code:
         return Code.UNKNOWN_KEY
     if key.role == terms.TRADER or key.role == terms.BROKER:
         return Code.OK
-    is_narrow = key.role == terms.READER or key.role == terms.STOPPER or key.role == terms.CREATOR
+    is_narrow = key.role in (terms.READER, terms.STOPPER, terms.CREATOR, terms.STAFF)
     return Code.OK if is_narrow and sender.role == terms.OPERATOR else Code.NOT_PERMITTED
 
 

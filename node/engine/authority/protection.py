@@ -15,6 +15,7 @@ from quorumbook.node.domain import limits, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 from quorumbook.node.engine.accounts import keys
+from quorumbook.node.engine.authority.staff_limits import check_appointment
 from quorumbook.node.engine.records.background_job import REVOKE_GRANTED, BackgroundJob
 from quorumbook.node.engine.records.fields import i32_at, number_in
 from quorumbook.node.engine.records.session import Key
@@ -43,6 +44,8 @@ def check_vote(state: State, kind: i64, frame: bytes, offset: i64) -> Code:
             return Code.KEY_EXISTS
         is_traders = i32_at(frame, offset + layout.KEY_ROLE) == terms.TRADER
         return Code.NOT_PERMITTED if is_traders else Code.OK
+    if kind == layout.STAFF_APPOINT:
+        return check_appointment(state, frame, offset)
     if kind == layout.STOP:  # Other kill switches than a key's need no votes.
         key = state.key(i32_at(frame, offset + layout.STOP_SUBJECT))
         assert key is not None

@@ -1,4 +1,7 @@
-"""Operators vote by sending the same command. The one that completes the quorum executes it."""
+"""Operators vote by sending the same command. The one that completes the quorum executes it.
+
+Staff vote in the same way, and need one other person. Their votes never count for a quorum.
+"""
 
 from __future__ import annotations
 
@@ -9,11 +12,17 @@ from librt.strings import read_i64_be
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import records, since
+from quorumbook.node.domain import records, since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.records.fields import i32_at, number_in
-from quorumbook.node.engine.records.protection import Vote, command_bytes, result_topic
+from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.protection import (
+    Vote,
+    command_bytes,
+    reopening_topic,
+    result_topic,
+)
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
@@ -35,18 +44,45 @@ def cast(
 
     Otherwise `result` is the command's id, and `filled` the number of missing votes.
     """
-    votes = state.protection.votes
     body = body_of(frame, offset)
     missing = state.protection.quorum - 1
     if kind == layout.PROTECT:  # The new quorum must vote too, which proves that its keys work.
         missing = max(missing, i32_at(frame, offset + layout.PROTECT_OPERATORS) - 1)
+    for voter in other_voters(state, key, kind, body):
+        if voter.role == terms.OPERATOR:
+            missing -= 1
+    return Code.OK if missing <= 0 else store(state, key, kind, frame, offset, missing, result)
+
+
+def other_voters(state: State, key: Key, kind: i64, body: bytes) -> list[Key]:
+    """Return who else has voted for a command, by number. Delete the key's own and old votes."""
+    votes = state.protection.votes
+    numbers: list[int] = []
     for vote in votes.of_command(kind, body):
         if vote.key == key.number or vote.expiry_ns <= state.stamp_ns:
             votes.drop(vote)
         else:
-            missing -= 1
-    if missing <= 0:
-        return Code.OK
+            numbers.append(vote.key)
+    voters: list[Key] = []
+    for number in sorted(numbers):
+        voter = state.key(number)
+        assert voter is not None
+        voters.append(voter)
+    return voters
+
+
+def store(
+    state: State,
+    key: Key,
+    kind: i64,
+    frame: bytes,
+    offset: i64,
+    missing: i64,
+    result: CommandResult,
+) -> Code:
+    """Keep a vote that waits for `missing` others; `result` is the command's id."""
+    votes = state.protection.votes
+    body = body_of(frame, offset)
     number = free_slot(state, key)
     if number == 0:
         return Code.TOO_MANY_VOTES
@@ -95,13 +131,21 @@ def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
     if kind == layout.PAUSE:
         scope = PAUSE_TOPICS + i32_at(frame, offset + layout.PAUSE_SCOPE)
         return number_in(scope, i32_at(frame, offset + layout.PAUSE_SUBJECT))
-    if kind == layout.MARKET_HALT or kind == layout.MARKET_OPEN:
+    if kind == layout.MARKET_OPEN:
         return number_in(HALT_TOPICS, i32_at(frame, first))
     if kind == layout.AUCTION_CALL or kind == layout.MARKET_TIMES:
         return number_in(HALT_TOPICS, i32_at(frame, first))
-    if kind == layout.EVENT_PROPOSE:
-        return result_topic(i32_at(frame, offset + layout.EVENT_PROPOSE_EVENT))
+    if kind == layout.EVENT_PROPOSE or kind == layout.MARKETS_PROPOSE:
+        return result_topic(i32_at(frame, first))
+    if kind == layout.EVENT_REOPEN:
+        return reopening_topic(i32_at(frame, first))
     return 0
+
+
+def forget_reopening(state: State, market: Market) -> None:
+    """Delete the votes to open a market that was just halted, alone or with its event."""
+    state.protection.votes.drop_topic(number_in(HALT_TOPICS, market.number))
+    state.protection.votes.drop_topic(reopening_topic(market.event.number))
 
 
 def forget_older(state: State, kind: i64, frame: bytes, offset: i64, code: Code) -> Code:

@@ -10,7 +10,7 @@ from typing import Final
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
-from quorumbook.node.domain import commands, vault_events
+from quorumbook.node.domain import commands, since, vault_events
 from quorumbook.node.domain import events as layout
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import FIRST_PARLAY
@@ -92,7 +92,14 @@ class EventWriter:
         write_i64_le(out, i64(order.intent))
 
     def order_filled(
-        self, order: Order, price: i64, lots: i64, fill_id: i64, fee: i64, liquidity: i64
+        self,
+        order: Order,
+        price: i64,
+        lots: i64,
+        fill_id: i64,
+        fee: i64,
+        liquidity: i64,
+        rules: i64,
     ) -> None:
         """Report a fill at YES `price` to the order's owner, in the terms of its order."""
         out = self._private(layout.FILLED_SIZE, layout.ORDER_FILLED, order.account)
@@ -103,7 +110,8 @@ class EventWriter:
         write_i64_le(out, order.leaves)
         write_i64_le(out, fill_id)
         write_i64_le(out, fee)
-        write_pair(out, i64(order.intent), liquidity)
+        limit: i64 = order.price if rules >= since.FILLS_NAME_THE_LIMIT else 0
+        write_pair(out, i64(order.intent) | limit << 16, liquidity)
 
     def order_reduced(self, order: Order, lots: i64) -> None:
         """Report that `lots` of an order were cancelled on request."""
@@ -227,6 +235,12 @@ class EventWriter:
         write_i64_le(out, lots)
         write_i64_le(out, cash)
         write_i64_le(out, account.cash_free)
+        out.write(outcomes)
+
+    def outcomes_left_out(self, account: Account, event: Event, outcomes: bytes) -> None:
+        """Report which outcomes the conversion or merge in the next event does not change."""
+        out = self._private(layout.OUTCOMES_LEFT_OUT_SIZE, layout.OUTCOMES_LEFT_OUT, account)
+        write_pair(out, event.number, 0)
         out.write(outcomes)
 
     def outcomes_merged(self, account: Account, event: Event, lots: i64) -> None:
@@ -367,6 +381,12 @@ class EventWriter:
         """Publish the name that a placeholder was given."""
         out = self._public(layout.OUTCOME_NAMED_SIZE, layout.OUTCOME_NAMED, market)
         out.write(market.name)
+
+    def clarified(self, market: Market, about: i64, text_hash: bytes) -> None:
+        """Publish the hash of a note about a market of the pool, or with 0 about the event."""
+        out = self._public(layout.CLARIFIED_SIZE, layout.CLARIFIED, market)
+        write_pair(out, about, 0)
+        out.write(text_hash)
 
     def market_terms_set(
         self, market: Market, challenge_seconds: i64, quorum: i64, rules_hash: bytes

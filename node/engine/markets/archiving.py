@@ -142,6 +142,7 @@ def archive_market(state: State, market: Market, seconds: i64, quorum: i64) -> N
     archive.markets_by_event.add(market.event.number, number)
     archive.stream_events += market.stream_sequence
     drop_restrictions(state, market)
+    state.staff.drop_market(number)
     drop_records(state, market)
     state.markets[number] = None
     del archive.current_markets[bisect_left(archive.current_markets, number)]
@@ -200,6 +201,8 @@ def archive_event(state: State, event: Event) -> None:
     drop_pause(state, event.pause)
     if event.key != 0:
         state.life_pages.event_keys.drop(event.number)
+    if event.is_of_staff:
+        del state.staff.events[bisect_left(state.staff.events, event.number)]
     state.event_pages.drop(event.number)
     state.events[event.number] = None
     del archive.current_events[bisect_left(archive.current_events, event.number)]

@@ -25,6 +25,9 @@ def check_origin(state: State, sender: Key, kind: i64, frame: bytes, offset: i64
     resolvers and operators get here.
     """
     command = frame[offset : offset + i32_at(frame, offset)]
+    market = state.market(i32_at(command, layout.ATTEST_MARKET))
+    if market is not None and market.event.is_of_staff:
+        return Code.NOT_PERMITTED
     has_terms = kind == layout.ATTEST_WITH_TERMS
     # Before the switch to signed commands, the leader's gateway verifies an ATTEST.
     is_checked = has_terms or state.signing.covers(state.log_index)

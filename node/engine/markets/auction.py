@@ -6,6 +6,10 @@ a background job finds the price, and the best and oldest orders of both sides t
 Orders of one account (since rules 2, of one owner) may not cross each other in an auction. Nothing
 trades before the market opens, so two that cross would distort the price, only to be cancelled when
 they meet.
+
+Orders of an order group are refused: they may fill less than they say, and so could set the price
+for almost nothing. The market waits only a limited time for cancelled orders to leave, or somebody
+who keeps cancelling could keep it shut.
 """
 
 from __future__ import annotations
@@ -117,8 +121,8 @@ def start_auction(state: State, market: Market) -> None:
 
 
 def can_be_called(market: Market) -> bool:
-    """Return whether the market may open. It may not once its event is decided."""
-    if market.event.is_decided:
+    """Return whether the market may open. It may not with a result, or in a decided event."""
+    if market.event.is_decided or market.resolution is not None:
         return False
     return market.state == terms.CREATED or market.state == terms.HALTED
 

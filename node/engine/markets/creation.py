@@ -16,6 +16,8 @@ from quorumbook.node.engine.markets.trading_rules import enter_schedule, is_tick
 from quorumbook.node.engine.records.fee_schedule import FeeSchedule
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.market_rules import MarketRules
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.records.staff import StaffMarket
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 from quorumbook.node.engine.state.terms_and_keys import set_event_key, terms_of
@@ -23,6 +25,8 @@ from quorumbook.node.engine.state.terms_and_keys import set_event_key, terms_of
 LAST_MARKET: Final[i64] = terms.FIRST_PARLAY - 1
 LAST_NUMBER: Final[i64] = layout.EVENT_ENTRY - 1
 """Of a market or an event: an agent's list tells them apart by the next bit."""
+STAFF_SHARE_DIVISOR: Final[i64] = 4
+"""Staff may use a quarter of the exchange's events, markets and fee schedules."""
 
 
 def create_event(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -96,6 +100,8 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
     if taker_fee_bps > most_fee or maker_fee_bps > most_fee:
         return Code.FEE_OUT_OF_RANGE
     schedule = FeeSchedule(terms.SHAPED, taker_fee_bps, maker_fee_bps, 0, 0)
+    if event.is_of_staff and not has_room_for_staff(state, schedule):
+        return Code.TOO_MANY_SCHEDULES
     code = enter_schedule(state, schedule, result)
     if code is not Code.OK:
         return code
@@ -107,16 +113,33 @@ def create_market(state: State, frame: bytes, offset: i64, result: CommandResult
     rules = MarketRules(state.treasury.markets, state.schedules[result.value])
     market = Market(state.treasury.markets, event, tick, rules, name)
     state.add_market(market)
+    if event.is_of_staff:
+        state.staff.add_market(StaffMarket(market.number))
     state.writer.market_created(market)
     result.value = market.number
     return Code.OK
 
 
-def create_event_once(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def has_room_for_staff(state: State, schedule: FeeSchedule) -> bool:
+    """Return whether a market of staff may have a schedule. Schedules are never deleted."""
+    most: i64 = state.limits[limits.SCHEDULES]
+    is_known = schedule.terms() in state.schedules_by_terms
+    return is_known or state.treasury.schedules < most // STAFF_SHARE_DIVISOR
+
+
+def stored_key(sender: Key, key: i64) -> i64:
+    """Return a creation key as it is stored. Staff must not take one that a scheduler will need."""
+    return -key if sender.role == terms.STAFF else key
+
+
+def create_event_once(
+    state: State, sender: Key, frame: bytes, offset: i64, result: CommandResult
+) -> Code:
     """Create an event, or find the one that was created with this key."""
     key = read_i64_le(frame, offset + layout.EVENT_CREATE_ONCE_KEY)
     if key <= 0:
         return Code.CREATION_KEY_INVALID
+    key = stored_key(sender, key)
     result.value = state.life_pages.events_by_key.first(key)
     if result.value != 0:
         result.filled = 1
@@ -130,11 +153,14 @@ def create_event_once(state: State, frame: bytes, offset: i64, result: CommandRe
     return code
 
 
-def create_market_once(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def create_market_once(
+    state: State, sender: Key, frame: bytes, offset: i64, result: CommandResult
+) -> Code:
     """Create a market, or find the one that was created with this key."""
     key = read_i64_le(frame, offset + layout.MARKET_CREATE_ONCE_KEY)
     if key <= 0:
         return Code.CREATION_KEY_INVALID
+    key = stored_key(sender, key)
     result.value = state.life_pages.markets_by_key.first(key)
     if result.value != 0:
         result.filled = 1

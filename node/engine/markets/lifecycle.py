@@ -13,6 +13,8 @@ from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.engine.authority.staff_limits import is_for_operators
+from quorumbook.node.engine.authority.votes import forget_reopening
 from quorumbook.node.engine.markets import market_terms, resolution_record, trading_hours
 from quorumbook.node.engine.matching.circuit_breaker import begin_anew, is_halted_by_circuit_breaker
 from quorumbook.node.engine.records.background_job import CLOSE_MARKET, REDEEM_MARKET, BackgroundJob
@@ -26,7 +28,7 @@ from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
 
-def halt_market(state: State, frame: bytes, offset: i64) -> Code:
+def halt_market(state: State, by: i64, frame: bytes, offset: i64) -> Code:
     """Reject new orders. Open orders stay and can be cancelled or reduced.
 
     It blocks the same commands as a market's pause at CANCEL_ONLY, and cancels the same orders.
@@ -35,12 +37,41 @@ def halt_market(state: State, frame: bytes, offset: i64) -> Code:
     market = state.market(number)
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
+    if market.state == terms.HALTED and takes_halt_over(state, market, by):
+        name_halter(state, market, by)
+        return Code.OK
     # A market that its circuit breaker has halted stays halted after this command.
     if market.state != terms.OPEN and not is_halted_by_circuit_breaker(state, market):
         return Code.MARKET_STATE_INVALID
     trading_pauses.cancel_on_pause(state, terms.PAUSE_MARKET, market.number)
     set_market_state(state, market, terms.HALTED)
+    name_halter(state, market, by)
     return Code.OK
+
+
+def takes_halt_over(state: State, market: Market, by: i64) -> bool:
+    """Return whether an operator or a stopper halts a market that staff have halted."""
+    own = state.staff.markets.get(market.number)
+    if own is None or own.halted_by == 0:
+        return False
+    return is_for_operators(state, by) and not is_for_operators(state, own.halted_by)
+
+
+def name_halter(state: State, market: Market, by: i64) -> None:
+    """Store who has halted a market. Older votes to open it end, or a thief could complete them."""
+    forget_reopening(state, market)
+    own = state.staff.markets.get(market.number)
+    if own is not None and not is_for_operators(state, own.halted_by):
+        state.touch(own.page)
+        own.halted_by = by
+
+
+def suspend(state: State, market: Market, by: i64) -> None:
+    """Halt an open or halted market until it is opened by command, and cancel all its orders."""
+    trading_hours.opened(state, market)
+    start_job(state, market, CLOSE_MARKET)
+    set_market_state(state, market, terms.HALTED)
+    name_halter(state, market, by)
 
 
 def close_market(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -190,3 +221,7 @@ def set_market_state(state: State, market: Market, to: i64) -> None:
     state.writer.market_state(market)
     if to == terms.OPEN:
         trading_hours.opened(state, market)  # However it has opened: a halt from now on lasts.
+        own = state.staff.markets.get(market.number)
+        if own is not None:
+            state.touch(own.page)
+            own.halted_by = 0

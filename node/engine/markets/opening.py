@@ -11,7 +11,9 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.markets import trading_hours
 from quorumbook.node.engine.markets.auction import can_be_called, end_auction, wait_to_open
 from quorumbook.node.engine.markets.lifecycle import set_market_state
+from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
 
@@ -53,5 +55,42 @@ def open_now(state: State, market: Market) -> Code:
         return Code.MARKET_STATE_INVALID
     if not market.is_named:
         return Code.OUTCOME_UNNAMED
+    if is_losing_orders(state, market):
+        return Code.MARKET_SWEEPING
     set_market_state(state, market, terms.OPEN)
     return Code.OK
+
+
+def is_losing_orders(state: State, market: Market) -> bool:
+    """Return whether a job may still cancel all orders of a market that has got a note."""
+    has_notes = market.event.number in state.staff.notes_by_event
+    return has_notes and market.state == terms.HALTED and market.jobs != 0
+
+
+def can_reopen(state: State, market: Market) -> bool:
+    """Return whether a market is halted, and may trade again."""
+    is_over = market.times is not None and market.times.are_over(state.stamp_ns)
+    return market.state == terms.HALTED and can_be_called(market) and not is_over
+
+
+def check_reopening(state: State, frame: bytes, offset: i64) -> Code:
+    """Check that the event of an EVENT_REOPEN has halted markets, and that all can open now."""
+    number = i32_at(frame, offset + layout.EVENT_REOPEN_EVENT)
+    event = state.event(number)
+    if event is None:
+        return state.no_event(number, Code.EVENT_SETTLED)
+    halted = [market for market in event.markets if can_reopen(state, market)]
+    if len(halted) == 0:
+        return Code.MARKET_STATE_INVALID
+    is_sweeping = any(is_losing_orders(state, market) for market in halted)
+    return Code.MARKET_SWEEPING if is_sweeping else Code.OK
+
+
+def reopen_event(state: State, frame: bytes, offset: i64, result: CommandResult) -> None:
+    """Open the halted markets of an event; `result` is how many they are."""
+    event = state.event(i32_at(frame, offset + layout.EVENT_REOPEN_EVENT))
+    assert event is not None
+    for market in event.markets:
+        if can_reopen(state, market):
+            set_market_state(state, market, terms.OPEN)
+            result.value += 1

@@ -4,6 +4,8 @@ For y and n the YES and NO held of each outcome, what an exclusive event owes wh
 y of w and n of all others. It is the same for every w, and stays so: a complete set adds 1 to both
 y and n of one outcome; a conversion of m outcomes takes 1 from n of those, adds 1 to y of the rest,
 and so lowers what is owed by m - 1, which is what it pays; YES of all outcomes is worth 1.
+
+An outcome that is settled at 0 cannot win, so since rules 9 the same holds among the others.
 """
 
 from __future__ import annotations
@@ -14,14 +16,15 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.event_results import winner_bits
 from quorumbook.node.domain.identifiers import OUTCOMES_SIZE
 from quorumbook.node.domain.limits import CONVERSION_FEE_BPS
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.matching import fee_distribution
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.engine.records.market import Event
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order_book import bit
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.token_bucket import TOKEN
@@ -36,6 +39,7 @@ from quorumbook.node.engine.risk.pre_trade_checks import (
 )
 from quorumbook.node.engine.risk.trading_pauses import code_of_level, pause_level
 from quorumbook.node.engine.risk.work_quotas import POSITIONS_PER_TOKEN, charge_owner_quota
+from quorumbook.node.engine.settlement.pieces import has_pieces
 from quorumbook.node.engine.settlement.position_changes import (
     note_conversion,
     record_position_change,
@@ -62,7 +66,7 @@ def is_outcome_named(frame: bytes, start: i64, ordinal: i64) -> bool:
 
 
 def count_outcomes(event: Event, frame: bytes, start: i64) -> i64:
-    """Return how many outcomes of the event the map names; 0 if it names one beyond them."""
+    """Return how many outcomes of the event the map names; 0 if one is settled or beyond them."""
     count: i64 = 0
     ordinal: i64 = 0
     while ordinal < 8 * OUTCOMES_SIZE:
@@ -71,7 +75,7 @@ def count_outcomes(event: Event, frame: bytes, start: i64) -> i64:
             ordinal += BITS  # Such a part is met at its first bit.
             continue
         if part & bit(ordinal % BITS) != 0:
-            if ordinal >= len(event.markets):
+            if ordinal >= len(event.markets) or event.markets[ordinal].is_settled:
                 return 0
             count += 1
         ordinal += 1
@@ -79,12 +83,41 @@ def count_outcomes(event: Event, frame: bytes, start: i64) -> i64:
 
 
 def has_halted(event: Event) -> bool:
-    """Return whether any market of an event is halted."""
-    return any(market.state == terms.HALTED for market in event.markets)
+    """Return whether any market of an event is halted, other than for its elimination."""
+    return any(
+        market.state == terms.HALTED and market.resolution is None for market in event.markets
+    )
+
+
+def remaining_outcomes(event: Event) -> list[Market]:
+    """Return the outcomes that can still win."""
+    if event.settled == 0:
+        return event.markets
+    return [market for market in event.markets if not market.is_settled]
+
+
+def goes_on_after_losers(state: State, event: Event) -> bool:
+    """Return whether two outcomes remain, of which one wins all, and the vault can follow.
+
+    Versions 1 and 2 of the vault execute batches themselves, and refuse such a change.
+    """
+    vault = state.vault
+    if state.rules_version < since.ELIMINATIONS or (
+        vault is not None and not has_pieces(state, vault)
+    ):
+        return False
+    return not event.is_decided
+
+
+def report_losers(state: State, account: Account, event: Event) -> None:
+    """Tell the account's followers which outcomes its conversion or merge leaves out, if any."""
+    if event.settled != 0:
+        ordinals = [ordinal for ordinal, market in enumerate(event.markets) if market.is_settled]
+        state.writer.outcomes_left_out(account, event, winner_bits(ordinals))
 
 
 def check_event(state: State, account: Account, event: Event, stopping: i64) -> Code:
-    """Check that an event is exclusive, completely unsettled, and not paused for this.
+    """Check that an event is exclusive, not decided, and not paused for this.
 
     A halted market blocks the same as a pause at CANCEL_ONLY. With a single outcome, YES would be
     certain and NO worthless, so nothing is converted there.
@@ -101,7 +134,8 @@ def check_event(state: State, account: Account, event: Event, stopping: i64) -> 
         return Code.MARKET_NOT_OPEN
     if not event.is_exclusive or len(event.markets) < 2:
         return Code.EVENT_NOT_EXCLUSIVE
-    return Code.OK if event.settled == 0 else Code.EVENT_SETTLED
+    is_open = event.settled == 0 or goes_on_after_losers(state, event)
+    return Code.OK if is_open else Code.EVENT_SETTLED
 
 
 def convert(state: State, key: Key, frame: bytes, offset: i64, result: CommandResult) -> Code:
@@ -135,9 +169,10 @@ def convert(state: State, key: Key, frame: bytes, offset: i64, result: CommandRe
         return Code.RATE_EXCEEDED
     exchange(state, account, event, frame, start, lots)
     ledger.pay_from_event(account, event, cash, state.treasury)
-    note_conversion(state, account, event, lots)
+    note_conversion(state, account, remaining_outcomes(event), lots)
     charge(state, key, account, event, fee)
     cash -= fee
+    report_losers(state, account, event)
     state.writer.converted(account, event, lots, cash, frame[start : start + OUTCOMES_SIZE])
     fee_distribution.credit_fees(state, 0, 0, fee)
     result.value = cash
@@ -170,7 +205,7 @@ def check_risk(state: State, key: Key, account: Account, event: Event, lots: i64
 
     NO that is given up makes an account as much longer in its market as YES that it receives.
     """
-    for market in event.markets:
+    for market in remaining_outcomes(event):
         code = check_position_increase(key, account, market, lots)
         if code is not Code.OK:
             return code
@@ -186,7 +221,8 @@ def charge(state: State, key: Key, account: Account, event: Event, fee: i64) -> 
         state.touch(key.agent.page)
         key.agent.spending.add(state.stamp_ns, fee)
     if state.vault is not None:
-        record_position_change(state, state.position(account, event.markets[0]), 0, -fee)
+        position = state.position(account, remaining_outcomes(event)[0])
+        record_position_change(state, position, 0, -fee)
 
 
 def check_holdings(
@@ -196,6 +232,8 @@ def check_holdings(
     places = account.held_count
     has_shares = True
     for ordinal, market in enumerate(event.markets):
+        if market.is_settled:
+            continue
         position = account.positions.get(market.number)
         if not is_outcome_named(frame, start, ordinal):
             if exceeds_owner_positions(state, account, market.number):
@@ -215,6 +253,8 @@ def exchange(
 ) -> None:
     """Take NO of the given outcomes, and give YES of the others."""
     for ordinal, market in enumerate(event.markets):
+        if market.is_settled:
+            continue
         position = state.position(account, market)
         state.touch_all(position)
         named = is_outcome_named(frame, start, ordinal)
@@ -243,7 +283,7 @@ def merge_outcomes(
         return code
     if not is_size(state, lots):
         return Code.SIZE_OUT_OF_RANGE
-    for market in event.markets:
+    for market in remaining_outcomes(event):
         position = account.positions.get(market.number)
         if position is None or position.yes_free < lots:
             return Code.INSUFFICIENT_SHARES
@@ -257,11 +297,12 @@ def merge_outcomes(
         return Code.RATE_EXCEEDED
     if account.is_exiting:
         count_request(state, account)
-    for market in event.markets:
+    for market in remaining_outcomes(event):
         position = state.position(account, market)
         state.touch_all(position)
         ledger.give_up_outcome(position, lots)
     ledger.pay_from_event(account, event, PRICE_SCALE * lots, state.treasury)
-    note_conversion(state, account, event, -lots)
+    note_conversion(state, account, remaining_outcomes(event), -lots)
+    report_losers(state, account, event)
     state.writer.outcomes_merged(account, event, lots)
     return Code.OK

@@ -11,31 +11,60 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.markets import trading_hours
-from quorumbook.node.engine.markets.lifecycle import check_pending, settle_now
+from quorumbook.node.engine.markets.lifecycle import check_pending, set_market_state, settle_now
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
 from quorumbook.node.engine.state.state import State
 
 
-def name_outcome(state: State, frame: bytes, offset: i64) -> Code:
-    """Name a placeholder, once and before it trades."""
+def check_naming(state: State, frame: bytes, offset: i64) -> Code:
+    """Check that a command gives a name to a placeholder that has never traded."""
     number = read_i64_le(frame, offset + layout.OUTCOME_NAME_MARKET) & 0xFFFFFFFF
     market = state.market(number)
-    start = offset + layout.OUTCOME_NAME_NAME
-    name = frame[start : start + NAME_SIZE]
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
-    if name[0] == 0:
+    if frame[offset + layout.OUTCOME_NAME_NAME] == 0:
         return Code.NAME_INVALID
     if market.state != terms.CREATED:
         return Code.MARKET_STATE_INVALID
-    if market.is_named:
-        return Code.OUTCOME_NAMED
+    return Code.OUTCOME_NAMED if market.is_named else Code.OK
+
+
+def placeholder_of(state: State, frame: bytes, offset: i64) -> Market:
+    """Return the market of a command that `check_naming` has accepted."""
+    market = state.market(read_i64_le(frame, offset + layout.OUTCOME_NAME_MARKET) & 0xFFFFFFFF)
+    assert market is not None
+    return market
+
+
+def name_outcome(state: State, frame: bytes, offset: i64) -> Code:
+    """Name a placeholder, once and before it trades."""
+    code = check_naming(state, frame, offset)
+    if code is not Code.OK:
+        return code
+    market = placeholder_of(state, frame, offset)
+    start = offset + layout.OUTCOME_NAME_NAME
     state.touch(market.page)
-    market.name = name
+    market.name = frame[start : start + NAME_SIZE]
     state.writer.outcome_named(market)
     note_new_fallbacks(state, market)
     return Code.OK
+
+
+def check_addition(state: State, frame: bytes, offset: i64) -> Code:
+    """Check that the placeholder of an OUTCOME_ADD can get its name, and can then open."""
+    code = check_naming(state, frame, offset)
+    if code is not Code.OK:
+        return code
+    market = placeholder_of(state, frame, offset)
+    is_over = market.times is not None and market.times.are_over(state.stamp_ns)
+    return Code.MARKET_STATE_INVALID if is_over or market.event.is_decided else Code.OK
+
+
+def add_outcome(state: State, frame: bytes, offset: i64) -> None:
+    """Name and open a placeholder that `check_addition` has accepted."""
+    name_outcome(state, frame, offset)
+    set_market_state(state, placeholder_of(state, frame, offset), terms.OPEN)
 
 
 def resolve_event(state: State, frame: bytes, offset: i64) -> Code:

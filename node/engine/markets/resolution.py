@@ -6,6 +6,8 @@ not verified here, but before they are proposed, and again by everybody who veri
 
 Since rules 4, a changed price starts a new window, and once an operator or a stopper has disputed
 or decided, only operators decide.
+
+The same price starts no new window, or one resolver could delay a result for ever.
 """
 
 from __future__ import annotations
@@ -19,12 +21,20 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.engine.authority import staff_limits
 from quorumbook.node.engine.markets import market_terms, resolution_record
-from quorumbook.node.engine.markets.lifecycle import check_pending, check_settlement, settle_now
+from quorumbook.node.engine.markets.lifecycle import (
+    check_pending,
+    check_settlement,
+    close_now,
+    has_trading_rival,
+    settle_now,
+)
 from quorumbook.node.engine.markets.outcomes import check_winner, settle_event
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.timer import FINALITY
+from quorumbook.node.engine.risk.kill_switch import stops_for_venue
 from quorumbook.node.engine.state.state import State
 
 
@@ -45,6 +55,7 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
         return Code.RESOLUTION_DISPUTED  # A proposal does not overrule a decision.
     if resolution is not None and resolution.is_over(state.window_time_ns()):
         return Code.RESOLUTION_PENDING
+    staff_limits.name_deciders(state, market, 0, 0)
     resolution_record.begin_window(state, market, price, frame[start : start + EVIDENCE_SIZE])
     if state.rules_version >= since.WINNER_OVERRULES_RIVALS and names_winner(market, price):
         resolution_record.overrule_rivals(state, market)
@@ -93,10 +104,12 @@ def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     start = offset + layout.DISPUTE_EVIDENCE
     if market is None:
         return state.no_market(number, Code.RESOLUTION_NOT_PROPOSED)
+    if key.role == terms.RESOLVER and market.event.is_of_staff:
+        return Code.NOT_PERMITTED
     resolution = market.resolution
     if resolution is None or resolution.stage == terms.ATTESTING:
         return Code.RESOLUTION_NOT_PROPOSED
-    holds = state.rules_version >= since.OPERATORS_HOLD_DISPUTES and key.role != terms.RESOLVER
+    holds = state.rules_version >= since.OPERATORS_HOLD_DISPUTES and stops_for_venue(key)
     is_held = resolution.held_by != 0
     if resolution.stage == terms.DISPUTED and (is_held or not holds):
         return Code.RESOLUTION_DISPUTED
@@ -127,6 +140,7 @@ def decide(state: State, key: Key, frame: bytes, offset: i64) -> Code:
         return Code.RESOLUTION_NOT_DISPUTED
     if state.rules_version >= since.OPERATORS_HOLD_DISPUTES:
         resolution_record.hold(state, market, key.number)
+    staff_limits.name_deciders(state, market, 0, 0)
     settle_dispute(state, market, price, frame[start : start + EVIDENCE_SIZE])
     return Code.OK
 
@@ -234,13 +248,27 @@ def final_on_time(state: State, number: i64) -> None:
     if not resolution.is_over(state.window_time_ns()):
         resolution_record.set_proposal(state, market, resolution.price, resolution.evidence)
         return
+    if not staff_limits.admit_payout(state, market):
+        resolution_record.set_disputed(state, market, 0, resolution.evidence)
+        return
+    if market.is_alive:  # An eliminated outcome was only halted so far.
+        close_now(state, market)
     code = check_final(market, resolution.price)
-    if code is Code.OK and is_agreed(market, resolution.price):
+    if code is Code.OK and (is_elimination(state, market) or is_agreed(market, resolution.price)):
         make_final(state, market, resolution.price)
     elif code is Code.MARKET_SWEEPING:
         state.timers.set(FINALITY, number, state.stamp_ns + 1)
     else:
         resolution_record.set_disputed(state, market, 0, resolution.evidence)
+
+
+def is_elimination(state: State, market: Market) -> bool:
+    """Return whether an outcome loses while others trade. No dispute about them changes that."""
+    resolution = market.resolution
+    assert resolution is not None
+    if state.rules_version < since.ELIMINATIONS or resolution.price != 0:
+        return False
+    return market.event.is_exclusive and has_trading_rival(market)
 
 
 def names_winner(market: Market, price: i64) -> bool:

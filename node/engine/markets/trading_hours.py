@@ -29,6 +29,16 @@ def set_market_times(state: State, frame: bytes, offset: i64) -> Code:
     starts_at = read_i64_le(frame, offset + layout.TIMES_STARTS_AT)
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
+    code = check_new_times(state, market, opens_at, closes_at, starts_at)
+    if code is Code.OK:
+        change_times(state, market, opens_at, closes_at, starts_at)
+    return code
+
+
+def check_new_times(
+    state: State, market: Market, opens_at: i64, closes_at: i64, starts_at: i64
+) -> Code:
+    """Check that a market can still get these times, and that they are in order."""
     if not market.is_alive or (opens_at != 0 and market.state == terms.OPEN):
         return Code.MARKET_STATE_INVALID
     if market.times is not None and market.times.are_over(state.stamp_ns):
@@ -40,6 +50,13 @@ def set_market_times(state: State, frame: bytes, offset: i64) -> Code:
             return Code.TIMES_INVALID
     if closes_at != 0 and (closes_at <= opens_at or closes_at <= starts_at):
         return Code.TIMES_INVALID
+    return Code.OK
+
+
+def change_times(
+    state: State, market: Market, opens_at: i64, closes_at: i64, starts_at: i64
+) -> None:
+    """Give a market the times that `check_new_times` has accepted, and tell the vault."""
     if market.times is not None and 0 < market.times.starts_at <= state.stamp_ns:
         # The game has started and its timer is late: run it first.
         start_on_time(state, market.number)
@@ -47,7 +64,6 @@ def set_market_times(state: State, frame: bytes, offset: i64) -> Code:
     set_times(state, market, opens_at, closes_at, starts_at)
     if closes_at != closed_at:
         note_new_date(state, market)
-    return Code.OK
 
 
 def set_times(state: State, market: Market, opens_at: i64, closes_at: i64, starts_at: i64) -> None:

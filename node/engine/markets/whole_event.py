@@ -1,4 +1,4 @@
-"""Closes all markets of an event, or proposes all their results, with one command.
+"""Closes all markets of an event, moves their times or proposes their results, with one command.
 
 Such a command is one vote, and changes every market or none. It names the markets that its sender
 has seen, so a vote that waits cannot reach others. Its work grows in line with the event's markets.
@@ -6,6 +6,7 @@ has seen, so a vote that waits cannot reach others. Its work grows in line with 
 
 from __future__ import annotations
 
+from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
@@ -14,15 +15,25 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.event_results import WINNERS_SIZE, void_prices, winner_places
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
-from quorumbook.node.engine.markets import resolution_record
+from quorumbook.node.engine.authority import staff_limits
+from quorumbook.node.engine.markets import resolution_record, trading_hours
 from quorumbook.node.engine.markets.lifecycle import close_now
 from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.resolution import Resolution
-from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
+
+
+class Deciders:
+    """Who has decided on a command: operators, or a member of staff and a second person."""
+
+    def __init__(self, key: i64, second_key: i64) -> None:
+        """Name the operator who has sent it last and 0, or first the member of staff."""
+        self.key: i64 = key
+        self.second_key: i64 = second_key
+        self.are_staff: bool = second_key != 0
 
 
 def unsettled_markets(event: Event) -> list[Market]:
@@ -31,7 +42,7 @@ def unsettled_markets(event: Event) -> list[Market]:
 
 
 def check_close(state: State, frame: bytes, offset: i64) -> Code:
-    """Check that the event of an EVENT_CLOSE has got no market that its sender does not know."""
+    """Check that an EVENT_CLOSE or EVENT_TIMES covers no market that its sender does not know."""
     number = i32_at(frame, offset + layout.EVENT_CLOSE_EVENT)
     event = state.event(number)
     if event is None:
@@ -43,18 +54,48 @@ def check_close(state: State, frame: bytes, offset: i64) -> Code:
     return Code.OK if is_known else Code.EVENT_CHANGED
 
 
-def close_event(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def alive_markets(state: State, frame: bytes, offset: i64) -> list[Market]:
+    """Return the markets that have not closed, in the event that a checked command begins with."""
+    event = state.event(i32_at(frame, offset + layout.COMMAND_BODY))
+    assert event is not None
+    return [market for market in event.markets if market.is_alive]
+
+
+def close_event(state: State, frame: bytes, offset: i64, result: CommandResult) -> None:
     """End trading in every market of an event; `result` is how many were not closed yet."""
+    for market in alive_markets(state, frame, offset):
+        close_now(state, market)
+        result.value += 1
+
+
+def opening_time(market: Market) -> i64:
+    """Return when a market opens by itself, or 0."""
+    return 0 if market.times is None else market.times.opens_at
+
+
+def check_times(state: State, frame: bytes, offset: i64) -> Code:
+    """Check that each market of an EVENT_TIMES that has not closed can get the new times."""
     code = check_close(state, frame, offset)
     if code is not Code.OK:
         return code
-    event = state.event(i32_at(frame, offset + layout.EVENT_CLOSE_EVENT))
-    assert event is not None
-    for market in event.markets:
-        if market.is_alive:
-            close_now(state, market)
-            result.value += 1
-    return Code.OK
+    closes_at = read_i64_le(frame, offset + layout.EVENT_TIMES_CLOSES_AT)
+    starts_at = read_i64_le(frame, offset + layout.EVENT_TIMES_STARTS_AT)
+    markets = alive_markets(state, frame, offset)
+    for market in markets:
+        code = trading_hours.check_new_times(
+            state, market, opening_time(market), closes_at, starts_at
+        )
+        if code is not Code.OK:
+            return code
+    return Code.OK if len(markets) > 0 else Code.MARKET_STATE_INVALID
+
+
+def move_times(state: State, frame: bytes, offset: i64) -> None:
+    """Give every market of an event that has not closed another close and another start."""
+    closes_at = read_i64_le(frame, offset + layout.EVENT_TIMES_CLOSES_AT)
+    starts_at = read_i64_le(frame, offset + layout.EVENT_TIMES_STARTS_AT)
+    for market in alive_markets(state, frame, offset):
+        trading_hours.change_times(state, market, opening_time(market), closes_at, starts_at)
 
 
 def check_proposal(state: State, frame: bytes, offset: i64) -> Code:
@@ -72,8 +113,6 @@ def check_proposal(state: State, frame: bytes, offset: i64) -> Code:
     if len(markets) != i32_at(frame, offset + layout.EVENT_PROPOSE_UNSETTLED):
         return Code.EVENT_CHANGED
     for market in markets:
-        if market.state != terms.CLOSED:
-            return Code.MARKET_STATE_INVALID
         if market.resolution is not None and market.resolution.is_over(state.window_time_ns()):
             return Code.RESOLUTION_PENDING
     return check_results(event, markets, frame, offset)
@@ -102,13 +141,14 @@ def winners_in(frame: bytes, offset: i64) -> list[int]:
     return winner_places(frame[start : start + WINNERS_SIZE])
 
 
-def propose_event(state: State, key: Key, frame: bytes, offset: i64) -> Code:
-    """Propose a result for every market of an event, whatever is proposed or disputed so far."""
-    code = check_proposal(state, frame, offset)
-    if code is not Code.OK:
-        return code
+def propose_event(state: State, deciders: Deciders, frame: bytes, offset: i64) -> None:
+    """Close an event and propose all its results, whatever is proposed or disputed so far."""
     event = state.event(i32_at(frame, offset + layout.EVENT_PROPOSE_EVENT))
     assert event is not None
+    if deciders.are_staff and event.is_exclusive:
+        staff_limits.begin_result(state, event.markets[0])
+    for market in alive_markets(state, frame, offset):
+        close_now(state, market)
     markets = unsettled_markets(event)
     start = offset + layout.EVENT_PROPOSE_EVIDENCE
     evidence = frame[start : start + EVIDENCE_SIZE]
@@ -122,13 +162,12 @@ def propose_event(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     results: list[tuple[Market, int]] = []
     for place, market in enumerate(markets):
         if not event.is_exclusive:
-            propose_together(state, key, [(market, prices[place])], evidence)
+            propose_together(state, deciders, [(market, prices[place])], evidence)
         # The winner settles the other outcomes, so they need a proposal only to replace one.
         elif voids or prices[place] != 0 or proposal_of(market) is not None:
             results.append((market, prices[place]))
     if event.is_exclusive:
-        propose_together(state, key, results, evidence)
-    return Code.OK
+        propose_together(state, deciders, results, evidence)
 
 
 def proposal_of(market: Market) -> Resolution | None:
@@ -138,39 +177,48 @@ def proposal_of(market: Market) -> Resolution | None:
 
 
 def propose_together(
-    state: State, key: Key, results: list[tuple[Market, int]], evidence: bytes
+    state: State, deciders: Deciders, results: list[tuple[Market, int]], evidence: bytes
 ) -> None:
     """Propose prices for markets of one pool, which are final at the same time.
 
-    No window is shortened, and any new price starts a full one.
+    No window is shortened. Any new price starts a full one, and so does every result of staff.
     """
     final_at = state.window_time_ns()
-    is_new = False
+    is_new = deciders.are_staff
     for market, price in results:
         old = proposal_of(market)
         is_new = is_new or old is None or old.price != price
         if old is not None:
             final_at = max(final_at, old.final_at)
+    seconds = challenge_seconds(state, results[0][0].pool())
+    if deciders.are_staff:
+        seconds = max(seconds, staff_limits.least_window(state))
+        staff_limits.count_pool(state, results[0][0].first_of_pool())
     if is_new:
-        window_ns = challenge_seconds(state, results[0][0].pool()) * NANOSECONDS_PER_SECOND
-        final_at = max(final_at, state.window_time_ns() + window_ns)
+        final_at = max(final_at, state.window_time_ns() + seconds * NANOSECONDS_PER_SECOND)
     for market, price in results:
-        replace_proposal(state, key, market, price, evidence, final_at)
+        if deciders.are_staff:
+            staff_limits.name_deciders(state, market, deciders.key, deciders.second_key)
+            resolution_record.resolution_of(state, market).final_at = final_at
+            resolution_record.set_proposal(state, market, price, evidence)
+        else:
+            staff_limits.name_deciders(state, market, 0, 0)
+            replace_proposal(state, deciders.key, market, price, evidence, final_at)
 
 
 def replace_proposal(
-    state: State, key: Key, market: Market, price: i64, evidence: bytes, final_at: i64
+    state: State, key: i64, market: Market, price: i64, evidence: bytes, final_at: i64
 ) -> None:
     """Propose a price. Once it overrules a dispute, a decision or resolvers, they have no say."""
     old = proposal_of(market)
     if old is not None and old.stage == terms.DISPUTED:
-        resolution_record.hold(state, market, key.number)
+        resolution_record.hold(state, market, key)
     elif old is not None and old.price == price:
         if old.final_at == final_at:
             return
         evidence = old.evidence  # Only its window changes.
     elif old is not None and (old.round > 0 or len(old.attestations) > 0):
-        resolution_record.hold(state, market, key.number)
-        resolution_record.set_disputed(state, market, key.number, evidence)
+        resolution_record.hold(state, market, key)
+        resolution_record.set_disputed(state, market, key, evidence)
     resolution_record.resolution_of(state, market).final_at = final_at
     resolution_record.set_proposal(state, market, price, evidence)

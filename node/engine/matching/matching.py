@@ -244,8 +244,9 @@ def execute(
     side: i64 = BID if taker.is_bid else ASK
     market.note_fill(fill_id, price, lots, side)
     writer.fill(fill_id, price, kind, lots, maker, taker, side)
-    writer.order_filled(maker, price, lots, fill_id, maker_fee, CALLED if called else MAKER)
-    writer.order_filled(taker, price, lots, fill_id, taker_fee, CALLED if called else TAKER)
+    rules = state.rules_version
+    writer.order_filled(maker, price, lots, fill_id, maker_fee, CALLED if called else MAKER, rules)
+    writer.order_filled(taker, price, lots, fill_id, taker_fee, CALLED if called else TAKER, rules)
     if called:
         maker_fee += taker_fee
         taker_fee = 0

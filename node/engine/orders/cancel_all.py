@@ -20,6 +20,7 @@ from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.records.staff import NO_MAKER
 from quorumbook.node.engine.risk.order_purge import purge_key
 from quorumbook.node.engine.risk.own_orders import is_limited_to_own, may_change
 from quorumbook.node.engine.risk.trading_pauses import check_halt, check_pause
@@ -114,6 +115,17 @@ def cancel_in_market(
     if position is not None:
         cancel_or_queue(state, position, side, result)
     return Code.OK
+
+
+def cancel_makers_orders(state: State, markets: list[Market]) -> None:
+    """Cancel the orders of the exchange's maker in markets for which its prices are out of date."""
+    staff = state.staff
+    account = None if staff.maker == NO_MAKER else state.accounts_by_address.get(staff.maker)
+    closed = CommandResult()
+    for market in markets:
+        position = None if account is None else account.positions.get(market.number)
+        if position is not None:
+            cancel_or_queue(state, position, 0, closed)
 
 
 def cancel_in_event(

@@ -3,6 +3,9 @@
 Each owner gets its own part of the order's lots, budget and fill limit, and the circuit breaker is
 asked now. So what an owner trades later depends only on its own offers. Otherwise the taker's
 second wallet could use up one of these during the wait, and so call off a trade with a maker.
+
+Allocations name owners and not orders, because makers replace their orders every second. Taking
+only the orders that rested before would not do: the second wallet rests first, and withdraws later.
 """
 
 from __future__ import annotations

@@ -41,6 +41,8 @@ def check_new_leg(state: State, parlay: Parlay, leg: i64) -> Code:
         return state.no_market(parlay.leg_market(leg), Code.MARKET_NOT_OPEN)
     if parlay.leg_price(leg) < MIN_PRICE or parlay.leg_price(leg) > MAX_PRICE:
         return Code.PRICE_OUT_OF_RANGE
+    if market.event.is_of_staff:  # A parlay's collateral would escape the limit of staff.
+        return Code.LEGS_INVALID
     for earlier in range(leg):
         if market_of(state, parlay, earlier).first_of_pool() is market.first_of_pool():
             return Code.LEGS_INVALID

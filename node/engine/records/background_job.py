@@ -16,7 +16,7 @@ CANCEL_ACCOUNT: Final = 1
 CANCEL_POSITION: Final = 2
 """Cancel the account's orders in the market under the position's watermarks."""
 CLOSE_MARKET: Final = 3
-"""Cancel all orders of the market."""
+"""Cancel all orders of the market, which has closed or is suspended."""
 REDEEM_MARKET: Final = 4
 """Pay out the positions of the market and delete them, then give parlays its result."""
 CANCEL_AT_GAME_START: Final = 5

@@ -1,4 +1,8 @@
-"""Fee schedules: what orders cost. They are numbered, and never change once created."""
+"""Fee schedules: what orders cost. They are numbered, and never change once created.
+
+An order names its schedule. So a change of fees never makes its collateral too small, and takes no
+longer in a deeper book.
+"""
 
 from __future__ import annotations
 

@@ -6,6 +6,8 @@ before it, so it covers at least seven eighths of its length and at most all of 
 Since rules 2 one small trade cannot move the reference price. It follows the market once there were
 trades at a new price in two slices, and by at most an eighth of the allowed distance per slice. If
 there is no window, because only the band is set, a slice is a second.
+
+An average by volume would not do, because in a quiet market one small trade is all the volume.
 """
 
 from __future__ import annotations

@@ -13,10 +13,11 @@ from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 
 RESULT_TOPICS: Final = 17
 """The kind of topic of the votes for an event's result. Restrictions use the kinds below it."""
+REOPENING_TOPICS: Final = 18
 
 
 class Vote(Record):
-    """One operator's vote for a command. Its number is `key * VOTES_PER_KEY + slot`."""
+    """One person's vote for a command. Its number is `key * VOTES_PER_KEY + slot`."""
 
     def __init__(self, number: i64, kind: i64, body: bytes, topic: i64, expiry_ns: i64) -> None:
         """Create a vote. `topic` names the restriction that the command would lift, or is 0."""
@@ -28,7 +29,7 @@ class Vote(Record):
 
     @property
     def key(self) -> i64:
-        """Return the number of the operator's key."""
+        """Return the number of the voter's key."""
         return self.number // records.VOTES_PER_KEY
 
     @property
@@ -55,6 +56,11 @@ class Vote(Record):
 def result_topic(event: i64) -> i64:
     """Return the topic of the votes for the result of a whole event."""
     return number_in(RESULT_TOPICS, event)
+
+
+def reopening_topic(event: i64) -> i64:
+    """Return the topic of the votes to open all halted markets of an event."""
+    return number_in(REOPENING_TOPICS, event)
 
 
 def command_bytes(kind: i64, body: bytes) -> bytes:

@@ -67,6 +67,14 @@ class RollingSum:
             self.newest = now
         self.buckets[self.newest % BUCKETS] += amount
 
+    def covers(self, then_ns: i64, now_ns: i64) -> bool:
+        """Return whether what was added at a time is still part of the total."""
+        return self.bucket_at(then_ns) > self.bucket_at(now_ns) - BUCKETS
+
+    def take_back(self, then_ns: i64, amount: i64) -> None:
+        """Remove an amount that was added at a time which it covers; the page must be touched."""
+        self.buckets[self.bucket_at(then_ns) % BUCKETS] -= amount
+
     def empty(self, now_ns: i64) -> None:
         """Clear the sum; the page must be touched."""
         self.newest = self.bucket_at(now_ns)

@@ -1,4 +1,9 @@
-"""Orders that wait for a taker delay, and what they did afterwards."""
+"""Orders that wait for a taker delay, and what they did afterwards.
+
+They are a separate kind of record, so no way of cancelling resting orders reaches them by accident.
+They are in no order group, and self-trade prevention never cancels them: either would let the taker
+withdraw during the wait.
+"""
 
 from __future__ import annotations
 

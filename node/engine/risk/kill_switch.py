@@ -67,7 +67,7 @@ def activate_kill_switch(
     stop.reason = reason
     stop.by = sender.number
     stop.reference = read_i64_le(frame, offset + layout.STOP_REFERENCE)
-    if scope == terms.SCOPE_KEY and is_operators_key(state, subject):
+    if scope == terms.SCOPE_KEY and is_voters_key(state, subject):
         state.protection.votes.drop_key(subject)
     stop.job = cancel_stopped_orders(state, scope, subject, was_operators(state, stop))
     state.writer.stopped(events.STOPPED, number, reason, stop.by, stop.reference)
@@ -173,10 +173,10 @@ def stops_for_venue(key: Key) -> bool:
     return key.role == terms.OPERATOR or key.role == terms.STOPPER
 
 
-def is_operators_key(state: State, number: i64) -> bool:
-    """Return whether the key with this number is an operator's."""
+def is_voters_key(state: State, number: i64) -> bool:
+    """Return whether the key with this number is an operator's, or one of staff."""
     key = state.key(number)
-    return key is not None and key.role == terms.OPERATOR
+    return key is not None and (key.role == terms.OPERATOR or key.role == terms.STAFF)
 
 
 def kill_switch_of(state: State, account: Account) -> KillSwitch | None:

@@ -1,6 +1,8 @@
 """Since rules 4, an agent changes only the orders that it has placed itself.
 
 The approval in slot 0 is no such agent: with it, the owner trades on a broker's page.
+
+Otherwise an order for 0.01 shares could cancel all of the owner's, through self-trade prevention.
 """
 
 from __future__ import annotations

@@ -3,6 +3,8 @@
 An arriving order meets at most `fills_per_order` resting orders. Without this rule, a thousand
 orders that lock a few cents would end every order before it reaches the real offers behind them.
 One owner's tiny orders can use up a tenth of that limit. `is_tiny` says which orders count.
+
+Tiny orders must count towards that limit, or one command could cause unbounded work.
 """
 
 from __future__ import annotations

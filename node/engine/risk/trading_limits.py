@@ -1,4 +1,7 @@
-"""Trading limits that an operator sets for one account, or for every account in one market."""
+"""Trading limits that an operator sets for one account, or for every account in one market.
+
+Limits of an owner's account also cover its subaccounts, so a second account is no way out.
+"""
 
 from __future__ import annotations
 

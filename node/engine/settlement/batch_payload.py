@@ -13,7 +13,7 @@ from librt.strings import BytesWriter, write_i16_be, write_i32_be, write_i64_be
 from mypy_extensions import i16, i32, i64
 
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
-from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.vault_account import PAID, PositionChange, VaultAccount
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
@@ -124,19 +124,32 @@ def write_positions(out: BytesWriter, changes: list[MarketChanges]) -> i64:
     locked: i64 = 0
     for number in sorted(pools):
         pool = pools[number]
-        sets = sum_of(pool[0])
+        # An outcome that has lost gets no sets from then on, which changes nothing that is owed.
+        remaining = [changed for changed in pool if not has_lost(changed.market)]
+        sets = sum_of(remaining[0]) if len(remaining) > 0 else 0
         write_i32_be(out, i32(number))
         write_i64_be(out, sets)
         write_count(out, len(pool))
         locked += sets
-        for market_changes in pool:
+        for market_changes in remaining:
             require(
                 sum_of(market_changes) == sets, "longs and shorts of a pool have changed unequally"
             )
+        for market_changes in pool:
             locked += write_market(out, market_changes)
-        whole = sets == 0 or len(pool) == len(pool[0].market.event.markets)
+        whole = sets == 0 or len(remaining) == count_remaining(pool[0].market.event)
         require(whole, "a set has not come to every market of its pool")
     return locked
+
+
+def has_lost(market: Market) -> bool:
+    """Return whether an outcome of an exclusive event is settled at 0."""
+    return market.is_settled and market.price == 0 and market.event.is_exclusive
+
+
+def count_remaining(event: Event) -> i64:
+    """Return how many outcomes of an event have not lost."""
+    return len([market for market in event.markets if not has_lost(market)])
 
 
 def sum_of(changes: MarketChanges) -> i64:

@@ -5,6 +5,9 @@ The venue has its own copy of the vault's ledger, and so knows which storage slo
 Rules 1 underestimate payouts and batches of many markets. Rules 2 count everything, so no batch
 needs more than half of what a transaction may have. tests/contracts/test_batch_gas.py compares the
 estimates with the contract.
+
+The other half is for what cannot be known: another price of an instruction, a provider with a lower
+limit, or a mistake in a constant.
 """
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import BATCH_GAS, BATCH_SECONDS, BATCHES_PENDING
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 from quorumbook.node.engine.records.account import Account
-from quorumbook.node.engine.records.market import BEGINS, Event, Market
+from quorumbook.node.engine.records.market import BEGINS, Market
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.position import Position
 from quorumbook.node.engine.records.timer import BATCH_SEAL
@@ -326,7 +326,7 @@ def note_fees(state: State, amount: i64) -> None:
     vault.fees += amount
 
 
-def note_conversion(state: State, account: Account, event: Event, lots: i64) -> None:
+def note_conversion(state: State, account: Account, outcomes: list[Market], lots: i64) -> None:
     """Record a conversion of `lots`, or (below 0) a merge of outcomes: one more of each outcome.
 
     A set of YES is worth 1 USDC, so the same amount of cash is removed, with a lot of NO counted as
@@ -335,7 +335,7 @@ def note_conversion(state: State, account: Account, event: Event, lots: i64) -> 
     if state.vault is None:
         return
     value = -PRICE_SCALE * lots
-    for market in event.markets:
+    for market in outcomes:
         record_position_change(state, state.position(account, market), lots, value)
         value = 0
 

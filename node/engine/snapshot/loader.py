@@ -49,6 +49,7 @@ from quorumbook.node.engine.snapshot.load_restrictions import (
     seat_keys,
     seat_order,
 )
+from quorumbook.node.engine.snapshot.load_staff import load_staff
 from quorumbook.node.engine.snapshot.load_vault import (
     is_whole,
     load_payload,
@@ -111,7 +112,7 @@ class Loader:
             self.load_record(kind, value, offset)
             offset += size
 
-    def load_record(self, kind: i64, value: bytes, offset: i64) -> None:
+    def load_record(self, kind: i64, value: bytes, offset: i64) -> None:  # noqa: C901, PLR0912 - kinds
         """Load one record."""
         if kind == records.ORDER:  # Nearly all records are orders and positions.
             self.load_order(value, offset)
@@ -137,6 +138,8 @@ class Loader:
             load_life(self.state, kind, value, offset)
         elif records.WITHDRAWAL_TERMS <= kind <= records.WITHDRAWAL_COUNT:
             load_withdrawal_record(self.state, kind, value, offset)
+        elif records.STAFF <= kind <= records.NOTE:
+            load_staff(self.state, kind, value, offset)
         elif kind >= vault_records.VAULT:
             load_vault_record(self.state, kind, value, offset)
         elif kind >= records.KINSHIP:
@@ -470,7 +473,18 @@ class Loader:
             and len(state.schedules) - 1 == treasury.schedules
             and self.sweep_count == state.jobs.tail - state.jobs.head
             and None not in state.jobs.all()
+            and self.has_markets_of_staff()
         )
+
+    def has_markets_of_staff(self) -> bool:
+        """Return whether each market in an event of staff has its STAFF_MARKET record."""
+        staff = self.state.staff
+        for number in staff.events:
+            event = self.state.event(number)
+            assert event is not None
+            if any(market.number not in staff.markets for market in event.markets):
+                return False
+        return True
 
     def seat_positions(self, number: i64, count: i64) -> bool:
         """Put an account's positions in their places; return whether each has one of its own."""

@@ -13,6 +13,9 @@ taker fee f raises s x T / 10,000 by no more than f, so the floor too, as f is a
 exceeds the fee that it comes from. f is at most 1e13 + 1, and s x f at most 1e17 + 1e4.
 
 An order by notional has a budget, which includes its fees.
+
+A rebate is a share of the taker's fee, and never a negative maker fee. With that, a fill could pay
+out more than its taker brings.
 """
 
 from __future__ import annotations

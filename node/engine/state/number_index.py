@@ -19,7 +19,7 @@ ENTRY_SIZE: Final = 12
 
 
 class NumberIndex:
-    """Numbers of markets or events by a key above 0. A key may have several."""
+    """Numbers of markets or events by a key other than 0. A key may have several."""
 
     def __init__(self) -> None:
         """Start empty."""

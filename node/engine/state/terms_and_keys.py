@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bisect import insort
+
 from mypy_extensions import i64
 
 from quorumbook.node.engine.records.market import Event, EventKey, Market
@@ -24,3 +26,5 @@ def set_event_key(state: State, event: Event, key: i64) -> None:
     """Store the key of an event."""
     event.key = key
     state.life_pages.event_keys.put(event.number, EventKey(event.number, key))
+    if event.is_of_staff:
+        insort(state.staff.events, event.number)

@@ -17,6 +17,7 @@ from quorumbook.node.gateway import budgets
 from quorumbook.node.gateway.barrier_tasks import BarrierTasks
 from quorumbook.node.gateway.interfaces import BarrierLostError, QueryResult
 from quorumbook.node.gateway.queries.owner_reads import SUBJECTS as OF_OWNERS
+from quorumbook.node.gateway.queries.staff_reads import OF_STAFF
 from quorumbook.node.gateway.queries.vault_reads import SUBJECTS
 from quorumbook.node.gateway.task_queue import TaskQueue
 from quorumbook.node.protocol import encoding, messages, refusals
@@ -58,6 +59,7 @@ _SEARCHES: Final = frozenset(
     {
         *(messages.OPEN_ORDERS, messages.ORDER_GROUPS, messages.PAUSES, messages.STOPS),
         *(messages.PREVIEWS, messages.CLEARING, messages.MARKETS, messages.PARLAYS),
+        *(messages.STAFF_VOTES, messages.STAFF_MARKETS, messages.FUNDINGS),
     }
 )
 """Subjects whose answer may look at more records than it returns."""
@@ -168,7 +170,7 @@ class Queries:
     def _may_ask(self, connection: ClientConnection, question: Query) -> bool:
         """Return whether the key may read this: its own accounts, and public data.
 
-        Some roles may read everything, and a stopper what is stopped.
+        Some roles may read everything, a stopper what is stopped, and staff what concerns them.
         """
         key = connection.key
         if key is None:
@@ -177,6 +179,8 @@ class Queries:
             return True
         if key.role == terms.STOPPER and question.subject in _OF_STOPPERS:
             return True
+        if question.subject in OF_STAFF:
+            return key.role == terms.STAFF
         if question.subject in _OWN:
             return self._view.acts_for(key, question.number)
         if question.subject in _OF_REPLICAS:

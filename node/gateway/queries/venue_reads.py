@@ -41,6 +41,8 @@ from quorumbook.node.gateway.queries.parlay_reads import find_of_parlays
 from quorumbook.node.gateway.queries.protection_reads import find_of_protection
 from quorumbook.node.gateway.queries.rate_reads import find_rate_limits
 from quorumbook.node.gateway.queries.restriction_reads import pauses_after, stops_after
+from quorumbook.node.gateway.queries.staff_reads import SUBJECTS as OF_STAFF
+from quorumbook.node.gateway.queries.staff_reads import find_of_staff
 from quorumbook.node.gateway.queries.vault_reads import SUBJECTS, find_of_vault
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.encoding import encode_ticker
@@ -483,6 +485,7 @@ _FINDERS: Final[dict[int, Callable[..., QueryResult | None]]] = {
     **dict.fromkeys(OF_PARLAYS, find_of_parlays),
     **dict.fromkeys(OF_DELAYS, find_of_delays),
     **dict.fromkeys(OF_OWNERS, find_of_owner),
+    **dict.fromkeys(OF_STAFF, find_of_staff),
 }
 _SIZES: Final = {
     messages.ACCOUNT: records.ACCOUNT_SIZE,

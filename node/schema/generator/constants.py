@@ -190,7 +190,7 @@ def voted_commands(schema: Schema) -> str:
     """Return the module with the fields of operators' commands, to show a vote in words."""
     rows = []
     for one in schema.of_kind("commands"):
-        if one.definition.sender == "operator" or one.prefix == "STOP":
+        if one.definition.sender == "operator" or one.prefix in {"STOP", "DISPUTE"}:
             for field in one.named_fields:
                 is_time = field.python.endswith("_at_ns")
                 plain = "time" if is_time else "number" if field.is_integer else field.item

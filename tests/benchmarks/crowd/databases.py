@@ -12,7 +12,7 @@ import click
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.cluster.services.history.binding import prepare
-from tests.benchmarks.crowd.processor_time import seconds_of
+from tests.benchmarks.process_usage import seconds_of
 from tests.support.history.postgresql_server import PostgresqlServer
 
 KINDS: Final = ("sqlite", "postgresql")

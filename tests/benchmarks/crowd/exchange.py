@@ -28,8 +28,8 @@ from quorumbook.cluster.runtime.venue.roles import protect_cluster
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from tests.benchmarks.crowd import filling
 from tests.benchmarks.crowd.past import add_past
-from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children
 from tests.benchmarks.crowd.size import Size
+from tests.benchmarks.process_usage import seconds_of, seconds_with_children
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.settlement.rpc_provider import Provider
 from tests.support.web.browser import Browser, Wallet, approve

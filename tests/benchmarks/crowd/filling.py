@@ -185,7 +185,8 @@ def add_markets(deployment: Deployment, size: Size, bot: Bot, user: int) -> None
 
     def trade(out: CommandFrames) -> None:
         for event in range(1, CARDS + 1):
-            market, lots = markets_of(event)[0], 10_000 - 100 * event  # The first has most volume.
+            # The first has the most volume. In all it is too little to flag the two as a pair.
+            market, lots = markets_of(event)[0], 4_000 - 100 * event
             price = price_of(market) - _TICK
             bot.buy(out, market, price, lots)
             out.place(user, market, event, 10_000 - price, terms.BUY_NO, terms.GTC, lots)

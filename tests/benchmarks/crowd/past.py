@@ -5,12 +5,13 @@ They are made up, and older than everything that the recorder has written.
 
 from typing import Final
 
+from quorumbook.client.history.activity import EVERYBODY, FLAGGED_LOTS_LEAST
 from quorumbook.client.history.candles import HOUR_NS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import ALL, DAY_NS
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.runtime.catalogue.tables import _FIELDS, _digest
+from quorumbook.cluster.runtime.catalogue.tables import _FIELDS, subject_of
 from quorumbook.cluster.services.history.partitions import Partitions
 from tests.benchmarks.crowd.filling import DESCRIPTION, RULES, address_of
 from tests.benchmarks.crowd.size import ANSWERS, CARDS, FRONT_MARKETS, Size, event_of
@@ -41,6 +42,7 @@ def add_past(database: Database, size: Size, cluster: str, user: int) -> None:
             *_prices(size),
             *_accounts(size, user),
             *_days(size),
+            *_activity(size, user),
             *_people(size, cluster),
         ):
             numbers = f"generate_series(0::bigint, {count - 1}) i"
@@ -52,7 +54,13 @@ def add_past(database: Database, size: Size, cluster: str, user: int) -> None:
 def _add_texts(transaction: Transaction, size: Size, cluster: bytes) -> None:
     def row(kind: str, number: int, *names: str) -> list[object]:
         texts = {"category": f"Category {number % 12}", "description": DESCRIPTION, "rules": RULES}
-        return [kind, number, *(texts.get(one, "") for one in _FIELDS), _digest(cluster, *names), 1]
+        return [
+            kind,
+            number,
+            *(texts.get(one, "") for one in _FIELDS),
+            subject_of(cluster, *names),
+            1,
+        ]
 
     rows = [
         row("event", one, f"Event {one}") for one in range(CARDS + 1, event_of(size.markets) + 1)
@@ -127,6 +135,27 @@ def _days(size: Size) -> _Rows:
             f"{ALL}, {day}, {day} - (i / {days} + 1) * {DAY_NS}, {size.traders // 100}",
         ),
         ("history_user_days", days * markets, f"i / {days} + 1, {day}, -1, 5"),
+    ]
+
+
+def _activity(size: Size, user: int) -> _Rows:
+    """The user has traded with every other wallet, and the traders are flagged in pairs."""
+    others, pairs, at = size.wallets - user, size.traders // 2, size.began_ns
+    other, low = f"{user + 1} + i", f"{first_trader(size)} + i / 2 * 2"
+    lots, washed = "1 + i * 7919 % 1000", FLAGGED_LOTS_LEAST
+    return [
+        ("history_cash_days", size.days, f"{at} + i * {DAY_NS}, 9, 5"),
+        ("history_order_blocks", 5 * size.wallets, f"1 + i / 100, 1 + i * 7919 % {size.wallets}"),
+        ("history_counterparties", others, f"{user}, {other}, {lots}, 1, {at}"),
+        ("history_counterparties", others, f"{other}, {user}, {lots}, 1, {at}"),
+        ("history_counterparties", others, f"{other}, {EVERYBODY}, {washed + 1_000}, 2, {at}"),
+        (
+            "history_counterparties",
+            2 * pairs,
+            f"{low} + i % 2, {low} + 1 - i % 2, {washed}, 1, {size.today_ns}",
+        ),
+        ("history_flagged", 2 * pairs, f"{low}, {low} + 1, {size.today_ns} + i"),
+        ("history_pair_markets", 2 * pairs, f"{low}, {low} + 1, {size.markets}, {washed}"),
     ]
 
 

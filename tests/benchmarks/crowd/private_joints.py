@@ -12,15 +12,16 @@ from quorumbook.cluster.demo.load.flow_setup import execute
 from quorumbook.cluster.operations.deploy.programs import CLAIMER, RECORDER
 from quorumbook.cluster.services.history.writer import BOOKS_EVERY
 from quorumbook.cluster.services.web.leaderboard import KEPT_SECONDS
+from quorumbook.cluster.services.web.routes.support import ROWS_SHOWN
 from tests.benchmarks.crowd import goals
 from tests.benchmarks.crowd.databases import size_of
 from tests.benchmarks.crowd.exchange import PATIENCE_SECONDS, Exchange, await_recorded, run_command
-from tests.benchmarks.crowd.filling import session_of
+from tests.benchmarks.crowd.filling import USER_SECRET, session_of
 from tests.benchmarks.crowd.goals import Figures
 from tests.benchmarks.crowd.past import first_trader
-from tests.benchmarks.crowd.processor_time import seconds_of
 from tests.benchmarks.crowd.size import CARDS, FRONT_MARKETS
 from tests.benchmarks.crowd.visitors import Answers
+from tests.benchmarks.process_usage import seconds_of
 from tests.support.web.browser import Browser, Wallet
 
 CHANGES: Final = 250
@@ -91,14 +92,42 @@ async def leaderboard(exchange: Exchange) -> Figures:
     return {goals.LEADERBOARD: (await request_cost(exchange, visitor, path, 1, 1))[0]}
 
 
-async def revenue(exchange: Exchange) -> Figures:
-    """Measure the operator's report of 30 days."""
-    operator, path = Browser(exchange.user.url), "/v1/operator/revenue?days=30"
+def _operator(exchange: Exchange) -> Browser:
+    operator = Browser(exchange.user.url)
     token = run_command(exchange.deployment.root, "web", "login")["url"].partition("#")[2]
     entered = operator("POST", "/v1/operator/login", {"token": token})
     operator.cookie = entered.headers["set-cookie"].partition(";")[0]
+    return operator
+
+
+async def revenue(exchange: Exchange) -> Figures:
+    """Measure the operator's report of 30 days."""
+    operator, path = _operator(exchange), "/v1/operator/revenue?days=30"
     assert operator("GET", path).json["total"]["users"]
     return {goals.REVENUE: (await request_cost(exchange, operator, path, times=1))[0]}
+
+
+async def support(exchange: Exchange) -> Figures:
+    """Measure how long support and finance wait for each of their screens."""
+    operator, wallet = _operator(exchange), Wallet(USER_SECRET).address
+
+    def wait_ms(path: str) -> float:
+        began = time.monotonic()
+        answer = operator("GET", f"/v1/operator/{path}")
+        assert answer.status == 200, answer
+        return (time.monotonic() - began) * 1e3
+
+    user = operator("GET", f"/v1/operator/users/{wallet}").json
+    assert len(user["counterparties"]) == ROWS_SHOWN
+    order = user["orders"][0]["order"]["order_id"]
+    texts = ("trader+7", wallet, exchange.size.wallets, order, user["transfers"][0]["transaction"])
+    reports = ("revenue?days=365", "revenue/csv?days=365", "revenue/csv?days=365&table=markets")
+    return {
+        goals.SEARCH: max(wait_ms(f"users?text={text}") for text in texts),
+        goals.USER: wait_ms(f"users/{wallet}"),
+        goals.ORDER: wait_ms(f"orders/{order}"),
+        goals.DAILY_REPORT: max(map(wait_ms, reports)),
+    }
 
 
 async def claims(exchange: Exchange) -> Figures:

@@ -19,7 +19,7 @@ import click
 from quorumbook.cluster.demo.load.delivery import frame_offsets
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowd import goals, visit
-from tests.benchmarks.crowd.exchange import Exchange
+from tests.benchmarks.crowd.exchange import Exchange, Used
 from tests.benchmarks.crowd.filling import session_of
 from tests.benchmarks.crowd.goals import Figures
 from tests.benchmarks.crowd.private_joints import request_cost
@@ -31,6 +31,9 @@ from tests.support.web.caching_proxy import caching_proxy
 SECONDS: Final = 5
 """Of each load."""
 VIEWERS: Final = 1_000
+EMBEDS: Final = 2_000
+EMBED_SECONDS: Final = 5
+"""Between two requests of an embed."""
 IDLE_SECONDS: Final = 20
 CANCELS: Final = 300
 STEADY_VISITORS: Final = 20
@@ -116,6 +119,33 @@ async def viewers(exchange: Exchange) -> Figures:
             watched = await _move_prices(exchange)
             assert all(one.updates for one in added)
     return {goals.VIEWER: (watched - alone) / VIEWERS * 1e6}
+
+
+async def embeds(exchange: Exchange) -> Figures:
+    """Compare one embed of each event on the front page with thousands of them."""
+    answers = Answers()
+
+    async def view(viewer: int, delay: float) -> None:
+        await asyncio.sleep(delay)
+        path = f"/v1/embeds/events/{1 + viewer % CARDS}?max_age={EMBED_SECONDS}"
+        await answers.get(exchange.port(), [path])
+
+    async def cores_for(viewers: int, rounds: int) -> Used:
+        before, began = exchange.used(), time.monotonic()
+        turns = range(rounds * viewers)
+        await asyncio.gather(*(view(turn, turn * EMBED_SECONDS / viewers) for turn in turns))
+        seconds = time.monotonic() - began
+        return Used(*(used / seconds for used in exchange.used().since(before)))
+
+    await cores_for(CARDS, 1)  # The first requests load the events.
+    few, many = await cores_for(CARDS, 2), await cores_for(EMBEDS, 2)
+    answers.require_success()
+    added = many.since(few)
+    return {
+        goals.EMBED: added.web / (EMBEDS - CARDS) * 1e6,
+        goals.EMBEDS_IN_NODES: max(0.0, added.nodes) * 100,
+        goals.EMBEDS_IN_DATABASE: max(0.0, added.database) * 100,
+    }
 
 
 async def _move_prices(exchange: Exchange) -> float:

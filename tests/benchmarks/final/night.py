@@ -240,7 +240,7 @@ class Night:
 
 @asynccontextmanager
 async def night_on(
-    stage: Stage, *, webs: int = 1, polls: bool = False, proxy: Proxy | None = None
+    stage: Stage, *, webs: int = 1, proxy: Proxy | None = None
 ) -> AsyncIterator[Night]:
     """Open a match with three markets and a taker delay, and seven other markets with makers."""
     exchange = stage.exchange
@@ -248,7 +248,7 @@ async def night_on(
         await open_event(exchange, 3, DELAY_SECONDS * 10**9),
         await open_event(exchange, 7),
     )
-    crowd, markets = Crowd(traffic._replace(polls=polls), proxy), traffic.markets + others.markets
+    crowd, markets = Crowd(traffic, proxy), traffic.markets + others.markets
     async with exchange.operator() as client:
         assert client.session.leader is not None
         leader = [port for _, port in exchange.nodes].index(client.session.leader.port)

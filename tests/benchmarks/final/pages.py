@@ -85,7 +85,7 @@ class Page(WSListener):
         self._headers = {**self.route.headers, "Sec-Fetch-Site": "same-origin"}
         self._outcome = "yes" if number % 2 else "no"
         self._is_sampled, self._prices_at = number % 50 == 0, 0.0
-        self._has_bet, self._in_use_until = False, 0.0
+        self._in_use_until = 0.0
         self.socket: WSTransport | None = None
         self.sequence: int | None = None
         self.holds = False
@@ -99,7 +99,7 @@ class Page(WSListener):
         await self.route.prepare()
         await self._connect(0)
         self._crowd.start(self._read_again())
-        self._crowd.start(self._poll() if self._traffic.polls else self._read_status())
+        self._crowd.start(self._read_status())
 
     async def bet(self, after_seconds: float = 0) -> None:
         """Type an amount and tap "Buy". The tap does not wait for the preview."""
@@ -107,7 +107,7 @@ class Page(WSListener):
         crowd, key, since = self._crowd, str(next(_keys)), time.time_ns() // 10**6
         crowd.start(self._ask("preview", self._traffic.preview(self._outcome)))
         crowd.counts["bets"] += 1
-        began, self._has_bet = time.monotonic(), True
+        began = time.monotonic()
         self._in_use_until = began + IN_USE_SECONDS
         answer = await self._insist("bet", self._traffic.bet(self._outcome), key)
         if answer is None or answer.status in {500, 504}:
@@ -167,8 +167,6 @@ class Page(WSListener):
                     self.holds = event["kind"] == "order_filled"
                 if event["kind"] == "order_filled":
                     self.shown[event["order_id"]] = time.monotonic()
-                    if self._traffic.polls and not crowd.is_over:
-                        crowd.start(self._read_positions())
                 elif event["kind"] == "payout" and not crowd.is_over:
                     crowd.seconds["paid at"].append(event["time"] / 1e3)
                     crowd.start(self._ask("market", self._traffic.after_payout()))
@@ -197,18 +195,6 @@ class Page(WSListener):
             if time.monotonic() < self._in_use_until:
                 await self._ask("status", self._traffic.status())
             await asyncio.sleep(STATUS_SECONDS)
-
-    async def _read_positions(self) -> None:
-        await asyncio.sleep(2)
-        await self._ask("positions", Request("GET", "/v1/positions"))
-
-    async def _poll(self) -> None:
-        await asyncio.sleep(self._crowd.random.random())
-        while not self._has_bet:  # The ticket then shows the result.
-            began = time.monotonic()
-            if not self._crowd.is_arriving:
-                await self._ask("preview", self._traffic.preview(self._outcome))
-            await asyncio.sleep(began + 1 - time.monotonic())
 
     async def _insist(self, name: str, request: Request, key: str = "") -> Answer | None:
         """Send a request again while the exchange is busy, later each time."""

@@ -15,8 +15,8 @@ import uvloop
 from quorumbook import ClientTiming
 from quorumbook.client.approvals import DAY_NS, ApprovalTerms
 from quorumbook.client.wallet import KeyRegistry, Wallet
-from tests.benchmarks.crowd.processor_time import seconds_of, seconds_with_children
 from tests.benchmarks.final.connections import Proxy
+from tests.benchmarks.process_usage import seconds_of, seconds_with_children
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.web import browser

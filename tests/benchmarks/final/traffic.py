@@ -25,8 +25,6 @@ class Traffic(NamedTuple):
 
     event: int
     markets: list[int]
-    polls: bool = False
-    """The page of release 0.6.0 asks for a preview each second, and for positions after a fill."""
 
     def watch(self) -> dict[str, Any]:
         """Return the message that asks for prices."""
@@ -38,7 +36,7 @@ class Traffic(NamedTuple):
         message: dict[str, Any] = {"op": "subscribe", "channel": "account"}
         if after is not None:
             message["after"] = after
-        return message if self.polls else message | {"changes_only": True}
+        return message | {"changes_only": True}
 
     def reading(self) -> Request:
         """Return what an untouched page repeats."""

@@ -1,4 +1,4 @@
-"""`make bench PART=neighbours`: what one greedy client costs two honest ones.
+"""What one greedy client costs two honest ones.
 
 A maker trades with the SDK and a trader through the web API, on a `real` exchange with default
 settings. Each greedy client runs beside them in turn, on loopback. Its own process takes processor

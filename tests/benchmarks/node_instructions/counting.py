@@ -26,7 +26,7 @@ from quorumbook import Client, Intent
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from tests.benchmarks.builds import THIS
-from tests.benchmarks.signed_commands import MARKET, Stage
+from tests.benchmarks.node_instructions.stage import MARKET, Stage
 
 ORDERS: Final = 40
 _TIMING: Final = (
@@ -108,7 +108,7 @@ def new_stage(data: Path) -> Stage:
     options = "--detach", "--protect", "--client-tls", "--base-port", str(free_base_port())
     try:
         THIS.ask(data, "up", *options)
-        return Stage(open_deployment(data), signs=True)
+        return Stage(open_deployment(data))
     finally:
         THIS.ask(data, "down")
 

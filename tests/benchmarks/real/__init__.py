@@ -1,1 +1,1 @@
-"""`make bench PART=sustained KIND=real`: a lasting load on the reference exchange."""
+"""`make bench PART=launch`: a lasting load on the reference exchange."""

@@ -1,10 +1,8 @@
 """One build's reference exchange with a million open orders, and the steps that measure it."""
 
-import json
 import os
 import shlex
 import signal
-import subprocess
 import sys
 import time
 from collections.abc import Iterator
@@ -22,9 +20,10 @@ from quorumbook.cluster.demo.load.replaying import operator_session
 from quorumbook.cluster.operations.public_file.exchange_file import LAUNCH_LIMITS
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_table
-from tests.benchmarks import restart
-from tests.benchmarks.builds import Build
-from tests.benchmarks.crowd.processor_time import seconds_with_children
+from tests.benchmarks import filling
+from tests.benchmarks.builds import Build, Script
+from tests.benchmarks.filling import MARKETS, ORDERS
+from tests.benchmarks.process_usage import seconds_with_children
 from tests.benchmarks.real import distant_node, makers
 from tests.benchmarks.real.timeline import (
     Figures,
@@ -38,8 +37,6 @@ from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.priorities import set_priorities
 
-ORDERS: Final = int(os.environ.get("ORDERS") or 1_000_000)
-MARKETS: Final = max(100, ORDERS // 100)
 RECORDER_LAG: Final = "recorder's time to catch up, s"
 _DIFFERENCES: Final = Differences(
     limits={"rate_refill": 1_000_000, "rate_burst": 10**8, "open_orders_per_account": 250_000},
@@ -51,16 +48,12 @@ _DIFFERENCES: Final = Differences(
 class Stage:
     """Runs loads on an exchange."""
 
-    def __init__(
-        self, exchange: ReferenceExchange, load: "subprocess.Popen[str]", python: Path
-    ) -> None:
+    def __init__(self, exchange: ReferenceExchange, load: Script, python: Path) -> None:
         self.exchange, self._load, self._python = exchange, load, python
 
     def ask(self, *words: object) -> Any:
         """Return the result of a method of `makers.Load`."""
-        assert self._load.stdout is not None
-        print(json.dumps(words), file=self._load.stdin, flush=True)
-        return json.loads(self._load.stdout.readline())
+        return self._load.ask(*words)
 
     def requote(self, *terms: int, has_snapshot: bool = False) -> Figures:
         """Measure `Load.requote`, and wait until the exchange has finished all its work."""
@@ -74,7 +67,7 @@ class Stage:
             figures = self.ask("requote", *terms)
         began, slowest = figures.pop("began"), figures.pop("slowest")
         ended = began + figures.pop("seconds")
-        self.await_recorder()
+        await_recorder(self.exchange)
         figures[RECORDER_LAG] = time.perf_counter() - ended
         self.await_snapshot(snapshot)
         if has_timeline and (rows := list(rows_of(samples, began, slowest))):
@@ -112,13 +105,6 @@ class Stage:
         while min(read_metrics(one)["checkpoint_index"] for one in nodes) < index:
             time.sleep(1)
 
-    def await_recorder(self) -> None:
-        """Wait until the history has all commands so far."""
-        needed = self.exchange.read(lambda one: one.queries.status(linearizable=True)).log_index
-        with closing(open_database(self.exchange.database)) as database:
-            history = History(database)
-            self.exchange.wait(lambda: "the recorder" * (history.recorded_index() < needed))
-
     def signal(self, number: signal.Signals) -> None:
         """Stop or continue all programs, so that they take no time from another exchange."""
         for processes in self.exchange.process_ids().values():
@@ -129,7 +115,7 @@ class Stage:
         set_priorities(
             self.exchange, ["postgresql"]
         )  # It starts a new session for each connection.
-        processes = self.exchange.process_ids() | {"generator": [self._load.pid]}
+        processes = self.exchange.process_ids() | {"generator": [self._load.process.pid]}
         nodes = processes.pop("node")
         parts = {"leader": [nodes.pop(leader - 1)], "followers": nodes}
         for name in ("recorder", "postgresql", "settler", "backup", "web", "generator"):
@@ -154,6 +140,14 @@ def _signal_with_children(process: int, number: signal.Signals) -> None:
                 _signal_with_children(int(child), number)
 
 
+def await_recorder(exchange: ReferenceExchange) -> None:
+    """Wait until the history has all commands so far."""
+    needed = exchange.read(lambda one: one.queries.status(linearizable=True)).log_index
+    with closing(open_database(exchange.database)) as database:
+        history = History(database)
+        exchange.wait(lambda: "the recorder" * (history.recorded_index() < needed))
+
+
 def leader_of(exchange: ReferenceExchange) -> int:
     """Return the number of the node that leads."""
     return max((1, 2, 3), key=lambda one: read_metrics(exchange.address("node", one))["is_leader"])
@@ -162,7 +156,7 @@ def leader_of(exchange: ReferenceExchange) -> int:
 async def open_markets(exchange: ReferenceExchange, markets: int) -> None:
     """Open the first markets of an exchange."""
     async with operator_session(open_deployment(exchange.data)) as operator:
-        await restart.open_markets(operator, markets)
+        await filling.open_markets(operator, markets)
 
 
 @contextmanager
@@ -171,12 +165,7 @@ def staged(build: Build) -> Iterator[Stage]:
     with (
         TemporaryDirectory(prefix="quorumbook-bench-") as folder,
         reference_exchange(Path(folder), _DIFFERENCES, build.python) as exchange,
-        subprocess.Popen(
-            [build.python, "-P", makers.__file__, exchange.data, str(ORDERS), str(MARKETS)],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            text=True,
-        ) as load,
+        build.script(Path(makers.__file__), exchange.data, ORDERS, MARKETS) as load,
     ):
         exchange.restart(["node"])  # Forks share memory, and lack a node's huge pages.
         uvloop.run(open_markets(exchange, MARKETS))
@@ -185,7 +174,7 @@ def staged(build: Build) -> Iterator[Stage]:
         stage = Stage(exchange, load, build.python)
         stage.ask("fill")
         stage.await_snapshot(stage.begin_snapshot())
-        stage.await_recorder()
+        await_recorder(exchange)
         set_priorities(exchange)
         try:
             yield stage

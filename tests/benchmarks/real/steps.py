@@ -1,25 +1,26 @@
-"""Measures the latency of the reference exchange at several rates, and prints the medians.
+"""The latency of signed commands at several rates, on the exchange that a launch creates.
 
 The main figure is the highest rate that has a p99 of at most 100 ms, and that the recorder keeps up
 with. Each fixed rate begins with a snapshot, and lasts as long as a settlement batch. The capacity
 is measured during a snapshot too, because a rate above that builds a queue at every snapshot.
 
 `RATES=1000,2000` chooses the rates, to which half of the first build's capacity is added.
-`LASTING=60` sets their seconds, `RUNS=3` the runs of each build, and `ORDERS` the size of the book.
+`LASTING=60` sets their seconds, `ROUNDS=3` the runs of each build, and `ORDERS` the book's size.
 `ROUND_TRIPS=4,8` has the milliseconds between distant nodes, and `ROUND_TRIPS=` leaves those out.
 `TIMELINE=1` prints queues, snapshots, deleted files and processor time for each second.
+`AGAINST=COMMIT` interleaves that build.
 """
 
-import json
 import os
 import signal
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack
+from functools import partial
 from typing import Final
 
-from tests.benchmarks.builds import Build
-from tests.benchmarks.final.report import Results, medians, print_figures
+from tests.benchmarks.builds import chosen_builds
+from tests.benchmarks.figures import Results, by_turns, report, setting
 from tests.benchmarks.real.makers import MAKERS
 from tests.benchmarks.real.stage import RECORDER_LAG, Stage, staged
 from tests.benchmarks.real.timeline import Figures
@@ -75,26 +76,22 @@ def main_figure(results: Results) -> str:
     return f"no rate holds {GOAL_MS} ms. The lowest p99 is {p99[best]:.0f} ms, at {best:,}{_FIXED}"
 
 
-def measure(builds: list[Build]) -> None:
-    """Run the builds in the order A B B A. The last line of the output is JSON."""
-    steps, stages = Steps(), dict[Build, Stage]()
-    runs: dict[Build, list[Results]] = {one: [] for one in builds}
+def main() -> None:
+    """Measure and print. The exchange of a build that is not being measured is suspended."""
+    steps, sides = Steps(), {}
+
+    def measure(stage: Stage) -> Results:
+        stage.signal(signal.SIGCONT)
+        stage.await_trading()
+        found = dict(steps.run(stage))
+        stage.signal(signal.SIGSTOP)
+        return found
+
     with ExitStack() as stack:
-        for build in builds:
-            build.install_for_server()
-            stages[build] = stack.enter_context(staged(build))
-            stages[build].signal(signal.SIGSTOP)
-        pairs = range(int(os.environ.get("RUNS") or 3))
-        for build in (one for pair in pairs for one in builds[:: (-1) ** pair]):
-            stage = stages[build]
-            stage.signal(signal.SIGCONT)
-            stage.await_trading()
-            for name, figures in steps.run(stage):
-                runs[build].append({name: figures})
-                print(f"{build.name}: {medians([{name: figures}])}", file=sys.stderr)
+        for build in chosen_builds():
+            stage = stack.enter_context(staged(build))
             stage.signal(signal.SIGSTOP)
-    found = {build.name: medians(some) for build, some in runs.items()}
-    print_figures(found)
-    for name, results in found.items():
-        print(f"{name}: {main_figure(results)}")
-    print(json.dumps(found))
+            sides[build.name] = partial(measure, stage)
+        runs = by_turns(sides, setting("ROUNDS", 3))
+    for name, results in report(runs).items():
+        print(f"{name}: {main_figure(results)}", file=sys.stderr)

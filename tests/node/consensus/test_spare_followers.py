@@ -5,7 +5,7 @@ import pytest
 from quorumbook.node.consensus.peers.peer_messages import Append
 from quorumbook.node.consensus.raft.spare_followers import MOST_ENTRIES, SHORT_BYTES
 from quorumbook.node.consensus.raft.timing import Timing
-from tests.benchmarks.spare_followers import lone_latencies_ms
+from tests.node.consensus.lone_entries import lone_latencies_ms
 from tests.support.consensus.guard_harness import GROUP, GuardHarness, accepted
 
 

@@ -11,11 +11,12 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.commands import COMMAND_BODY
-from quorumbook.node.domain.terms import PauseLevel, PauseScope, Role, Scope
+from quorumbook.node.domain.terms import EventKind, PauseLevel, PauseScope, Role, Scope
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import rules as r
+from tests.support.commands import staff
 from tests.support.commands.lifecycle import Attest
 from tests.support.commands.parlays import HouseSet
 from tests.support.engine.protected_venue import KEYS, ProtectedVenue
@@ -59,32 +60,42 @@ AGENT_REVOKE         trader operator            | trader operator
 STOP                 trader operator stopper    | trader operator stopper
 STOP_LIFT            trader operator            | trader votes
 PAUSE                operator stopper           | operator stopper
-MARKET_HALT          operator stopper           | operator stopper
+MARKET_HALT          operator stopper staff     | operator stopper staff
 EVENT_CREATE         operator creator           | operator creator
 MARKET_CREATE        operator creator           | operator creator
-EVENT_CREATE_ONCE    operator creator           | operator creator
-MARKET_CREATE_ONCE   operator creator           | operator creator
-MARKET_TERMS         operator creator           | operator creator
+EVENT_CREATE_ONCE    operator creator staff     | operator creator staff
+MARKET_CREATE_ONCE   operator creator staff     | operator creator staff
+MARKET_TERMS         operator creator staff     | operator creator staff
 SCHEDULE_CREATE      operator creator           | operator creator
 SCHEDULE_ASSIGN      operator creator           | operator creator
-GRID_SET             operator creator           | operator creator
-TAKER_DELAY_SET      operator creator           | operator creator
+GRID_SET             operator creator staff     | operator creator staff
+TAKER_DELAY_SET      operator creator staff     | operator creator staff
 GUARDS_SET           operator creator           | operator creator
 AUCTION_CALL         operator creator           | operator creator
-MARKET_TIMES         operator creator           | operator creator
-MARKET_OPEN          operator creator           | operator creator
+MARKET_TIMES         operator creator staff     | operator creator staff
+MARKET_OPEN          operator creator staff     | operator creator staff
 ATTEST_WITH_TERMS    operator resolver          | operator resolver
 ATTEST               operator resolver          | operator resolver
-DISPUTE              operator resolver stopper  | operator resolver stopper
+DISPUTE              operator resolver stopper staff | operator resolver stopper staff
 OUTCOME_NAME         operator                   | votes
-MARKET_CLOSE         operator                   | votes
+MARKET_CLOSE         operator staff             | votes staff
 MARKET_RESOLVE       operator                   | votes
 MARKET_VOID          operator                   | votes
 EVENT_RESOLVE        operator                   | votes
-EVENT_CLOSE          operator                   | votes
-EVENT_PROPOSE        operator                   | votes
+EVENT_CLOSE          operator staff             | votes staff
+EVENT_PROPOSE        operator staff             | votes staff
 PROPOSE              operator                   | votes
 DECIDE               operator                   | votes
+MARKETS_PROPOSE      operator staff             | votes staff
+EVENT_CLARIFY        operator staff             | votes staff
+EVENT_REOPEN         operator staff             | votes staff
+EVENT_TIMES          operator staff             | votes staff
+OUTCOME_ADD          operator staff             | votes staff
+MAKER_FUND           operator creator staff     | operator creator staff
+MAKER_PAUSE          operator staff             | operator staff
+MAKER_SET            operator                   | votes
+STAFF_APPOINT        operator                   | votes
+STAFF_LIMITS_SET     operator                   | votes
 KEY_GRANT            operator                   | votes
 KEY_REVOKE           operator                   | votes
 CONFIGURE            operator                   | votes
@@ -95,7 +106,7 @@ LATE_LIMIT_SET       operator                   | votes
 WITHDRAWAL_TERMS_SET operator                   | votes
 PROTECT              votes                      | votes
 SIGNATURES_REQUIRE   operator                   | votes
-VOTES_WITHDRAW       operator                   | operator
+VOTES_WITHDRAW       operator staff             | operator staff
 CHECKPOINT           operator                   | operator
 ACCOUNT_OPEN         operator                   |
 DEPOSIT              operator                   |
@@ -120,6 +131,12 @@ VALID: dict[str, c.Command] = {
     "PROTECT": r.Protect(2),
     "EVENT_CLOSE": life.EventClose(2, 3),
     "EVENT_PROPOSE": life.EventPropose(2, 3, 1, voids=1),
+    "MARKETS_PROPOSE": staff.MarketsPropose(3, (4,)),
+    "EVENT_CLARIFY": staff.EventClarify(1),
+    "EVENT_REOPEN": staff.EventReopen(3),
+    "EVENT_TIMES": staff.EventTimes(3, 4),
+    "OUTCOME_ADD": staff.OutcomeAdd(6, b"late"),
+    "STAFF_APPOINT": staff.StaffAppoint(bytes(32)),
 }
 """Commands whose sender is judged by more than their first number."""
 SET_UP = (
@@ -139,6 +156,13 @@ def venue(request: pytest.FixtureRequest) -> ProtectedVenue:
     made = ProtectedVenue()
     made.execute(c.MarketCreate(1))
     made.apply_commands([c.EventCreate(), c.MarketCreate(2), c.MarketClose(3)])
+    made.apply_commands(
+        [c.EventCreate(exclusive=EventKind.INDEPENDENT), c.MarketCreate(3), c.MarketOpen(4)]
+    )
+    made.apply_commands(
+        [c.MarketHalt(4), c.EventCreate(exclusive=EventKind.AUGMENTED), c.MarketCreate(4)]
+    )
+    made.execute(c.MarketCreate(4, name=b""))
     made.execute(HouseSet(address_of(3)))
     made.execute(a.Stop(0, Scope.MARKET, 1))
     return made.protect() if request.param else made

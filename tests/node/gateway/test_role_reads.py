@@ -31,6 +31,9 @@ READS = [
     (encode_query(14, messages.WITHDRAWAL_TERMS, 0, 0, 0, 0, 0), ROLES),
     (encode_query(15, messages.SIGNING, 0, 0, 0, 0, 0), ROLES),
     (encode_query(16, messages.CONFIRMATION, 0, 0, 0, 0, 0), ROLES),
+    (encode_query(17, messages.NOTES, 0, 0, 0, 0, 0), ROLES),
+    (encode_query(18, messages.STAFF_VOTES, 0, 0, 0, 0, 0), ALL | {Role.STAFF}),
+    (encode_query(19, messages.STAFF_MEMBERS, 0, 0, 0, 0, 0), ALL | {Role.STAFF}),
     (encode_subscribe(10, messages.MARKET_DATA, 1, 0, 0, 0), ROLES),
     (encode_subscribe(11, messages.EXECUTIONS, 1, 0, 0, 0), ALL),
     (encode_subscribe(12, messages.EXECUTIONS, 0, 0, 0, 0), ALL),
@@ -52,7 +55,10 @@ async def test_each_role_reads_only_what_it_needs(node: SingleNode) -> None:
     keys = {role: SigningKey(bytes([100 + role]) * 32) for role in ROLES}
     out = CommandFrames(1)
     for role, key in keys.items():
-        out.key_grant(role, 0, bytes(key.verify_key))
+        if role is Role.STAFF:
+            out.staff_appoint(bytes(key.verify_key), "staff")
+        else:
+            out.key_grant(role, 0, bytes(key.verify_key))
     operator.send(out.take())
     assert {reply.code for reply in await replies(operator, len(keys))} == {Code.OK}
     clients = {role: await RawClient.connect_reader(node.port, key) for role, key in keys.items()}

@@ -107,7 +107,7 @@ ONE, TWO, THREE = write(1, 3).frames
         (of_frames(ONE, CONTEXT, TWO), refusals.MESSAGE_INVALID),
         (of_frames(ONE, write(2).wire), refusals.MESSAGE_INVALID),
         (of_frames(ONE, THREE), refusals.SEQUENCE_INVALID),
-        (of_frames(ONE, TWO[:4] + b"\x7e" + TWO[5:]), refusals.FRAME_TYPE_UNKNOWN),
+        (of_frames(ONE, TWO[:4] + b"\x7f" + TWO[5:]), refusals.FRAME_TYPE_UNKNOWN),
     ],
     ids=range(10),
 )

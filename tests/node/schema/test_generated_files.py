@@ -2,6 +2,7 @@
 
 import re
 import shutil
+import tomllib
 from pathlib import Path
 from textwrap import dedent
 
@@ -117,3 +118,12 @@ def test_wrong_layout_is_refused_with_the_reason(
     with pytest.raises(SchemaError) as error:
         generated_modules(schema_with(tmp_path, "commands/markets.toml", text))
     assert message in str(error.value)
+
+
+def test_no_default_moves_a_field_of_an_event_out_of_its_place() -> None:
+    """A class lists fields with a default last, and an event fills it in the order of its bytes."""
+    for source in sorted((SCHEMA / "events").glob("*.toml")):
+        for name, layout in tomllib.loads(source.read_text()).items():
+            fields = layout.get("fields", [])
+            defaults = ["default" in field for field in fields if "name" in field]
+            assert defaults == sorted(defaults), name

@@ -65,6 +65,6 @@ def test_only_urgent_pages_are_read_without_rests(
 
 
 def test_more_pages_than_are_sorted_at_once_come_in_key_order() -> None:
-    pages = [(b"%05d" % (number * 7_919 % 10_000), bytes(200)) for number in range(10_000)]
+    pages = [(b"%010d" % (number * 7_919 % 10_000), bytes(200)) for number in range(10_000)]
 
     assert list(changes_of(pages)) == sorted(pages)

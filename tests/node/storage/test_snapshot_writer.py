@@ -100,6 +100,19 @@ def test_unchanged_pages_are_not_written_again(store: SnapshotStore) -> None:
     assert store.path.stat().st_size < size * 1.1
 
 
+def test_file_has_room_for_only_two_snapshots_if_every_page_changes(store: SnapshotStore) -> None:
+    sizes = []
+    for index in range(2, 7):
+        pages = {key: bytes([index]) * len(value) for key, value in NEW.items()}
+        changes = ChangedPages()
+        changes.extend(pages.items())
+        store.commit(changes, meta_for(index, pages))
+        sizes.append(store.path.stat().st_size)
+        assert dict(store.pages()) == pages
+
+    assert sizes[-1] < 2.2 * sizes[0]
+
+
 def test_node_commits_by_itself_if_the_child_is_killed(store: SnapshotStore) -> None:
     with capture_logs() as lines, suspended_commit(store) as (writer, _commit):
         os.kill(writer, signal.SIGKILL)

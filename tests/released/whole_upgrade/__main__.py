@@ -1,7 +1,7 @@
 """Upgrades a whole exchange of the last release under load, and switches it to the newest rules.
 
 `python -m tests.released.whole_upgrade` starts the old version with its programs, and types the
-commands of the changelog and docs/exchange/upgrades.md, `--back` too, while clients of both
+commands of the changelog and docs/operate/upgrade.md, `--back` too, while clients of both
 versions and an API key trade. An upgrade ends at its first broken promise, and the exit code is 1.
 """
 

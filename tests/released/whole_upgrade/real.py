@@ -103,7 +103,7 @@ def _remove_web_process(cluster: Cluster) -> Iterator[str]:
 
 
 def _name_three_providers(cluster: Cluster) -> None:
-    """Follow docs/exchange/chain-providers.md. All three addresses lead to the same chain."""
+    """Follow docs/operate/settlement.md. All three addresses lead to the same chain."""
     for file in (*cluster.data.glob("settler-*/settler.toml"), cluster.data / "web-1" / "web.toml"):
         text = file.read_text()
         found = re.search(r'(?m)^(urls?) = \[?"(.+?)".*', text.partition("[chain]")[2])

@@ -80,13 +80,15 @@ class Arbitrum:
         self.do(call.configureMinter(self.circle, 10**18))
         self.do(call.mint(self.circle, 10**15))
 
-    def skip_delay(self, claimer: str) -> None:
-        """Let ten minutes pass, and their 2,400 blocks for one sender.
+    def skip_delay(self, vault: str, claimer: str) -> None:
+        """Let a vault's withdrawal delay pass: its seconds, and its blocks for one sender.
 
         If anvil made so many blocks, it would forget the state of older ones.
         """
-        self.ask("evm_increaseTime", 600)
-        self.ask("anvil_setStorageAt", f"0x{100:040x}", claimer, f"0x{2_400:064x}")
+        terms = deploy._contract(self.web3, "VaultV3", deploy.address(vault)).functions
+        self.ask("evm_increaseTime", terms.WITHDRAWAL_DELAY().call())
+        blocks = terms.withdrawalBlocks().call()
+        self.ask("anvil_setStorageAt", f"0x{100:040x}", claimer, f"0x{blocks:064x}")
 
     def deposit(self, vault: str, owner: str, amount: int) -> None:
         """Deposit micro-USDC for an owner."""
@@ -129,14 +131,16 @@ class Safe:
 
 
 @contextmanager
-def running_arbitrum(fork_of: Arbitrum | None = None, block_ms: int = 500) -> Iterator[Arbitrum]:
-    """Run the chain, or a copy that goes its own way. Blocks are final eight blocks late."""
+def running_arbitrum(
+    fork_of: Arbitrum | None = None, block_ms: int = 500, safe: int = 4
+) -> Iterator[Arbitrum]:
+    """Run the chain, or a copy that goes its own way. Blocks are final twice `safe` blocks late."""
     if lack := toolchain.missing():
         pytest.skip(f"Circle's token and the Safe come from npm: {lack}")
     need_anvil()
     toolchain.install(_FOLDER)
     (port,) = free_ports(1)
-    words = [*anvil.command(port, block_ms, safe=4), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
+    words = [*anvil.command(port, block_ms, safe), "--chain-id", str(CHAIN_ID), "--mixed-mining"]
     words += ["--fork-url", fork_of.url, "--no-storage-caching"] if fork_of else []
     with subprocess.Popen(
         [*words, "--prune-history", "10000"], stdout=subprocess.DEVNULL

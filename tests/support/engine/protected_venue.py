@@ -1,11 +1,13 @@
 """A venue with a vault, three operators, a key of every role, and owners who have wallets."""
 
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
+from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
 from tests.support.commands import basic as c
 from tests.support.commands import rules as r
+from tests.support.commands.staff import StaffAppoint
 from tests.support.engine.vault_venue import REPLICAS, BoundVenue
 from tests.support.engine.venue_driver import OPERATOR_KEY, address_of, genesis, key_of
 
@@ -19,6 +21,7 @@ KEYS = {
         role: role.name.encode().ljust(32, b".")
         for role in (Role.BROKER, Role.RESOLVER, Role.READER, Role.STOPPER, Role.CREATOR)
     },
+    Role.STAFF: b"sam".ljust(32, b"."),
 }
 """A key of each role. The trader's is that of account 2, and the replica reports nothing."""
 
@@ -46,8 +49,10 @@ class ProtectedVenue(BoundVenue):
         for key in OPERATORS[1:]:
             self.execute(c.KeyGrant(key, Role.OPERATOR))
         for role, key in KEYS.items():
-            if self.venue.key_by_public(key) is None:
+            if self.venue.key_by_public(key) is None and role is not Role.STAFF:
                 self.execute(c.KeyGrant(key, role))
+        if rules >= since.STAFF:
+            self.execute(StaffAppoint(KEYS[Role.STAFF]))
         self.operators = [self.operator, *map(self.open_session, OPERATORS[1:])]
         for command in (c.EventCreate(), c.MarketCreate(1), c.MarketOpen(1)):
             self.execute(command)

@@ -15,7 +15,7 @@ from quorumbook.cluster.services.history.binding import prepare
 from tests.support.paths import ROOT
 
 VARIABLE: Final = "QUORUMBOOK_CITUS"
-PAGE: Final = (ROOT / "docs" / "exchange" / "history.md").read_text()
+PAGE: Final = (ROOT / "docs" / "operate" / "history.md").read_text()
 DISTRIBUTED: Final[dict[str, str]] = dict(
     re.findall(r"SELECT create_distributed_table\('(\w+)', '(\w+)'\);", PAGE)
 )

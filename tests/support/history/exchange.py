@@ -52,6 +52,10 @@ class Exchange:
         """Execute a command, which must succeed."""
         self.driver.execute(command)
 
+    def next_name(self) -> int:
+        """Return a client order ID that was not used yet."""
+        return next(self._names)
+
     def trade(
         self, intent: Intent, shares: int, price: float, *, market: int = 1, account: int = ME
     ) -> None:

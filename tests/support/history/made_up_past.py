@@ -18,6 +18,7 @@ from quorumbook.client.history.event_log import WHOLE_ENTRY, pack_frames
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS
+from quorumbook.cluster.services.history.activity import catch_up_activity
 from quorumbook.cluster.services.history.binding import create_tables
 from quorumbook.cluster.services.history.daily_sums import catch_up
 from quorumbook.cluster.services.history.partitions import Partitions
@@ -91,6 +92,7 @@ class MadeUpPast(NamedTuple):
             say("sums and totals")
             catch_up(database)
             catch_up_totals(database)
+            catch_up_activity(database)
 
     def _tables(self) -> Iterator[tuple[str, str]]:
         """Yield each table with a query for its rows."""

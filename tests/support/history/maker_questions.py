@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any, Final
 
 from quorumbook.client.history import History, all_items
+from quorumbook.client.history.activity import read_flagged_lots
 from quorumbook.client.history.candles import HOUR_NS, MINUTE_NS, Chart
 from quorumbook.client.history.database import Database, Transaction, open_database
 from quorumbook.client.history.own_trading import ClosedQuery, Place, placing_times
@@ -20,6 +21,9 @@ from quorumbook.client.history.records import (
 )
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.totals import TotalsMark
+from quorumbook.cluster.services.web.support.orders import explain_order
+from quorumbook.cluster.services.web.support.report import read_report
+from quorumbook.cluster.services.web.support.users import counterparties_of
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from tests.support.history.made_up_past import END_NS, FEES, LASTING, MAKER, MadeUpPast
 from tests.support.history.postgresql_server import PostgresqlServer
@@ -155,6 +159,10 @@ def questions(database: Database, past: MadeUpPast) -> dict[str, Question]:
     return dict(called) | {
         "closed positions by profit": read(partial(ClosedQuery(MAKER, limit=100).page, Place())),
         "closed positions by size": read(partial(ClosedQuery(MAKER, by_lots=True).page, Place())),
+        "counterparties": read(lambda one: counterparties_of(one, MAKER, b"", 10)),
+        "flagged volume": read(lambda one: read_flagged_lots(one, 0, LASTING)),
+        "the daily report": read(lambda one: read_report(one, day_ns, END_NS, b"", 10)),
+        "the story of an order": partial(explain_order, history, order),
         "placing times": read(partial(placing_times, MAKER, [4 * last + 1])),
         "a past book": read(lambda one: [*books_before(one, LASTING, [day_ns])]),
         "both sides of a fill": lambda: [

@@ -124,7 +124,7 @@ def _add_fills(transaction: Transaction, after: int, members: int) -> None:
 
 def _event(account: int, number: int) -> bytes:
     head = formats.HEADER.pack(FILLED_SIZE, ORDER_FILLED, number, account, account, 0, 1)
-    return head + formats.ORDER_FILLED.pack(1, 1, 1, 1, 1, 0, number, 0, 1, 1)[len(head) :]
+    return head + formats.ORDER_FILLED.pack(1, 1, 1, 1, 1, 0, number, 0, 1, 0, 1)[len(head) :]
 
 
 def print_times(database: Database) -> None:

@@ -16,6 +16,7 @@ Case = dict[str, str]
 
 _NODE: Final = 'cluster="c",instance="node-1",job="quorumbook"'
 _SETTLER: Final = 'cluster="c",instance="settler-1",job="quorumbook-settler"'
+_WEBHOOKS: Final = 'instance="webhooks-1",job="quorumbook-history"'
 _RECORDER: Final = 'instance="recorder-1",job="quorumbook-history"'
 _SCHEDULER: Final = 'instance="scheduler-1",job="quorumbook-scheduler"'
 _RESOLVER: Final = 'instance="resolver-1",job="quorumbook-resolver"'
@@ -317,6 +318,10 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookHistoryNotExported": {
         f"quorumbook_history_exporter_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
     },
+    "QuorumbookWebhooksBehind": {
+        f'quorumbook_webhooks_lag_seconds{{{_WEBHOOKS},receiver="backend"}}': gauge(1, 400)
+    },
+    "QuorumbookWebhooksStopped": {f"quorumbook_webhooks_healthy{{{_WEBHOOKS}}}": gauge(1, 0)},
     "QuorumbookHistoryUnpublished": {
         f"quorumbook_history_publisher_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
     },

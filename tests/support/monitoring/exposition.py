@@ -44,6 +44,7 @@ from quorumbook.cluster.services.settlement.claimer.relayer import Relayer
 from quorumbook.cluster.services.settlement.published.audit import Audit
 from quorumbook.cluster.services.settlement.published.following import Follower
 from quorumbook.cluster.services.settlement.settler.metrics import SettlerMetrics
+from quorumbook.cluster.services.webhooks.metrics import WebhookStatus
 from quorumbook.contracts.providers.health import Health
 from tests.support.paths import ROOT
 from tests.support.reference_model.settlement import SettlementWorld
@@ -90,6 +91,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
             PublisherMetrics(PublisherProgress()),
         ],
         "Exporters": [Exporter()],
+        "The sender of webhooks": [WebhookStatus(["backend"])],
         "Schedulers": [Scheduler(markets, unused, unused)],
         "Resolvers": [ResolverMetrics(ResolverStatus())],
         "The market maker": [MakerMetrics(MakerStatus())],

@@ -34,7 +34,7 @@ from tests.support.waiting import wait_until
 DAN, NEW_NODE = NEW_OPERATOR, 14
 _ADMINISTRATORS: Final = re.findall(
     r"(?s)\[administrators\]\n   dan.*?\n\n",
-    (ROOT / "docs/exchange/changing-servers.md").read_text(),
+    (ROOT / "docs/operate/apply.md").read_text(),
 )[0]
 _BOT: Final = Path(__file__).with_name("bot.py")
 _FAILOVER_SECONDS: Final = 10

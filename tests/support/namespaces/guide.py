@@ -5,10 +5,13 @@ import json
 import re
 import socket
 import ssl
+import sys
 import time
+from collections.abc import Callable
 from contextlib import suppress
+from functools import wraps
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, ParamSpec
 from urllib.parse import urlsplit
 
 from websockets.asyncio.client import connect
@@ -18,11 +21,29 @@ from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 
 WAIT_SECONDS: Final = 600.0
+_P = ParamSpec("_P")
+
+
+def step(function: Callable[_P, None]) -> Callable[_P, None]:
+    """Print when a step of a long test begins and ends. `pytest -s` shows that at once."""
+
+    def report(text: str) -> None:
+        sys.stdout.write(f"{time.strftime('%X')} {function.__name__} {text}\n")
+        sys.stdout.flush()
+
+    @wraps(function)
+    def reporting(*arguments: _P.args, **options: _P.kwargs) -> None:
+        start = time.monotonic()
+        report("begins")
+        function(*arguments, **options)
+        report(f"took {time.monotonic() - start:.0f} s")
+
+    return reporting
 
 
 def blocks_of(page: str) -> list[str]:
     """Return the blocks marked `bash`. Those marked `sh` install packages or hold secrets."""
-    text = (ROOT / "docs" / "exchange" / page).read_text()
+    text = (ROOT / "docs" / "operate" / page).read_text()
     return re.findall(r"```bash\n(.*?)```", text, re.DOTALL)
 
 
@@ -47,6 +68,7 @@ async def _first_book(url: str, address: str, authority: Path) -> Any:
         return message
 
 
+@step
 def await_targets(machine: Machine, expected: dict[str, int]) -> None:
     """Wait until the Prometheus on a machine has scraped so many targets of each job, and rules."""
 

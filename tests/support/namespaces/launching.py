@@ -20,7 +20,7 @@ from tests.support.arbitrum.chain import Arbitrum, Safe, running_arbitrum
 from tests.support.arbitrum.provider import ArbitrumProvider
 from tests.support.history.postgresql_server import find_programs
 from tests.support.monitoring.alert_stack import Notice, receiving_alerts
-from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
+from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of, step
 from tests.support.namespaces.hosts import (
     DATABASE,
     OPERATORS,
@@ -41,20 +41,27 @@ from tests.support.s3_server import running_s3
 from tests.support.settlement.development_chain import need_anvil
 from tests.support.waiting import wait_until
 
-PAGE: Final = (ROOT / "docs/exchange/real-money-launch.md").read_text()
+PAGE: Final = (ROOT / "docs/start/real-money-launch.md").read_text()
 FILE, MARKETS = re.findall(r"```(?:toml|csv)\n(.*?)```", PAGE, re.DOTALL)
-KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("real-money-launch.md")
-PROPOSE, SIGN = blocks_of("changing-settings.md")
-PLAN, CHANGE, DONE, CONSENT = blocks_of("changing-servers.md")
-ADD: Final = CHANGE.replace("--change", "--add")
-SIGN_RELEASE, UPGRADE = blocks_of("upgrades.md")[:2]
-(RENEW,) = blocks_of("certificates.md")
+KEY, CHECK, LAUNCH, JOIN, APPROVE, IMPORT = blocks_of("../start/real-money-launch.md")
+PROPOSE, SIGN, PLAN, CHANGE, DONE, CONSENT = blocks_of("apply.md")
+ADD: Final = CHANGE
+SIGN_RELEASE, UPGRADE = blocks_of("upgrade.md")[:2]
+(RENEW,) = blocks_of("keys.md")
 LARGE_HOSTS, BLOCKING = (
-    re.findall(r"(?s)```toml\n(.*?)```", (ROOT / "docs/exchange" / page).read_text())[0]
-    for page in ("larger-exchange.md", "changing-settings.md")
+    re.findall(r"(?s)```toml\n(.*?)```", (ROOT / "docs/operate" / page).read_text())[0]
+    for page in ("install.md", "apply.md")
 )
-RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, REPLACE = blocks_of("../on-call/lost-machines.md")
-(ORDER,) = (one for one in blocks_of("deployment.md") if "/v1/orders" in one)
+RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, _, _, REPLACE = blocks_of("../on-call/restore.md")
+ORDER: Final = r"""read -r id secret < alice.api-key
+body='{"market":1,"side":"buy","outcome":"yes","price":"0.62","shares":"10"}'
+time=$(date +%s%3N)
+sign=$(printf %s "${time}POST/v1/orders$body" | openssl dgst -sha256 -hmac "$secret" -r |
+  cut -d' ' -f1)
+curl -sS --fail-with-body https://trade.example/v1/orders -d "$body" \
+  -H "Content-Type: application/json" -H "CF-IPCountry: CH" \
+  -H "X-API-Key: $id" -H "X-Timestamp: $time" -H "X-Signature: $sign"
+"""
 ANA, BEN, CLEO = OPERATORS
 SERVERS: Final = (11, 12, 13, 14, 15, WEB, SECOND_WEB, PROXY, DATABASE)
 WALLETS: Final = dict(zip(("alice", "bob"), development_keys()[1:3], strict=True))
@@ -80,6 +87,7 @@ class World:
     guardian: Safe | None = None
     file: str = FILE
     vault: str = ""
+    deposited: int = 0
     lot: int = 0
     """The shares that one order buys, as `shares_of` counts them. The first `trade` sets it."""
 
@@ -87,10 +95,16 @@ class World:
         """Return the result of one of Ben's commands."""
         return json.loads(self.team.type(BEN, f"quorumbook {command} --json"))
 
+    def deposit(self, owner: str) -> None:
+        """Deposit the usual amount for a wallet."""
+        self.chain.deposit(self.vault, deploy.address(owner), DEPOSIT)
+        self.deposited += DEPOSIT
+
     def lead(self, number: int, command: str) -> None:
         """Let an operator begin `launch`."""
         self.team.export(number, self.bucket)
         (self.team.home(number) / "exchange.toml").write_text(self.file)
+        command = command.replace("apply ", "apply --yes ")
         self.team.begin(number, self.team.with_safe(number, command))
 
     def nodes_keys(self) -> set[str]:
@@ -118,10 +132,14 @@ def running_world(folder: Path, servers: tuple[int, ...] = SERVERS) -> Iterator[
         isolated_network(folder / "machines", S3, (*PROGRAMS, "git", "make")) as network,
         running_s3(folder / "s3", host=S3) as s3,
         # With faster blocks, anvil forgets the state of old ones before the test ends.
-        running_arbitrum(block_ms=2_500) as chain,
+        running_arbitrum(block_ms=2_500, safe=1) as chain,
         ExitStack() as ending,
     ):
-        urls = [ending.enter_context(ArbitrumProvider(chain.url).running(S3)).url for _ in range(3)]
+        providers = [
+            ending.enter_context(ArbitrumProvider(chain.url).running(S3)) for _ in range(3)
+        ]
+        # Without their keys, which `launch` would refuse to send to another machine without TLS.
+        urls = ["/".join(provider.url.split("/")[:3]) for provider in providers]
         prepare_outside(folder / "outside")
         network.names["trade.example"] = f"10.0.0.{SERVER if SERVER in servers else PROXY}"
         notices: list[Notice] = []
@@ -132,6 +150,7 @@ def running_world(folder: Path, servers: tuple[int, ...] = SERVERS) -> Iterator[
         yield World(team, chain, s3.environment, servers, webhooks, notices, s3.second_key)
 
 
+@step
 def describe(world: World) -> None:
     """Do steps 1 and 2."""
     install(world, commit_release(world.team.outside / "source", "1"))
@@ -152,6 +171,7 @@ def install(world: World, release: str) -> None:
     (team.home(ANA) / "exchange.toml").write_text(world.file)
 
 
+@step
 def launch(world: World) -> None:
     """Do step 3. The first operator's command is killed once."""
     team = world.team
@@ -169,16 +189,18 @@ def launch(world: World) -> None:
     assert "kind: real" in team.type(CLEO, "quorumbook status")
 
 
+@step
 def admit_traders(world: World) -> None:
     """List the page's market, and give two wallets money."""
     team = world.team
     for owner in OWNERS.values():
-        world.chain.deposit(world.vault, owner, DEPOSIT)
+        world.deposit(owner)
     (team.home(ANA) / "markets.csv").write_text(MARKETS)
     team.type(ANA, IMPORT)
-    wait_until(lambda: world.ask(f"account show {OWNERS['bob']}")["account"], WAIT_SECONDS, every=5)
+    wait_until(lambda: world.ask(f"account show {OWNERS['bob']}")["account"], WAIT_SECONDS, every=2)
 
 
+@step
 def make_api_keys(world: World) -> None:
     """Let both wallets approve the web processes, and log in."""
     team = world.team
@@ -191,6 +213,7 @@ def make_api_keys(world: World) -> None:
         (team.outside / f"{name}.api-key").write_text(api_key)
 
 
+@step
 def trade(world: World) -> None:
     """Let both traders buy ten shares, through the proxy."""
     start = "cd /media; export CURL_CA_BUNDLE=authority.pem\n"
@@ -210,7 +233,7 @@ def sign_next_release(team: Team) -> None:
     """Let two operators sign this checkout's code, and give every machine the file."""
     shutil.rmtree(team.outside / "source")
     commit_release(team.outside / "source", "2")
-    for number in (ANA, BEN):
+    for number in [one for one in OPERATORS if one in team.machines][:2]:
         team.type(number, "rm -rf source; cp -r /media/source .; cp /media/safe/*.release . || :")
         team.type(number, f"{SIGN_RELEASE}cp next.release /media/safe")
     for number in team.machines:
@@ -243,15 +266,16 @@ def trading(world: World, refused_most: float = 0.1) -> Iterator[None]:
         assert pairs - unanswered <= (shares - of_one) // world.lot <= pairs
 
 
-def upgrade(world: World) -> None:
+@step
+def upgrade(world: World, refused_most: float = 0.1) -> None:
     """Upgrade all machines at once, while the traders go on."""
     team = world.team
     sign_next_release(team)
-    with trading(world):
-        for number in SERVERS:
+    with trading(world, refused_most):
+        for number in world.servers:
             team.begin(number, UPGRADE)
         team.finish()
-    for number in SERVERS:
+    for number in world.servers:
         assert team.type(number, "cat /opt/quorumbook/VERSION") == "2"
     upgrade_operator(team, BEN)
     for number in (BEN, 11):
@@ -259,6 +283,7 @@ def upgrade(world: World) -> None:
     team.finish()
 
 
+@step
 def await_settled(world: World) -> None:
     """Wait until the vault has all trades, and compare every balance with it."""
 
@@ -266,20 +291,22 @@ def await_settled(world: World) -> None:
         vault = world.ask("settlement status")["vault"]
         return bool(vault["sequence"] == vault["final"] > 0 and not vault["lanes"] + vault["gas"])
 
-    wait_until(is_settled, WAIT_SECONDS, every=5)
+    wait_until(is_settled, WAIT_SECONDS, every=2)
     settler = "/var/lib/quorumbook/settler-3/settler.toml"
     world.team.type(13, f"quorumbook settlement reconcile --config {settler}")
 
 
+@step
 def lose_all_machines(world: World) -> None:
     """Only the safes, the bucket and the chain are left. Ana is away from now on."""
     team = world.team
-    for number in (*world.servers, *OPERATORS):
+    for number in list(team.machines):
         team.machines.pop(number).lose_power()
     for number in (BEN, CLEO, *world.servers):
         team.add(number)
 
 
+@step
 def restore(world: World) -> None:
     """Restore the exchange. Another operator leads than at the launch."""
     team = world.team
@@ -293,6 +320,7 @@ def restore(world: World) -> None:
     team.finish()
 
 
+@step
 def resume(world: World) -> None:
     """End the halt. No vote works without the chain."""
     with pytest.raises(AssertionError, match="exit code 3") as vote:
@@ -304,6 +332,7 @@ def resume(world: World) -> None:
     assert "has every batch of the vault" in world.team.type(CLEO, RESUME)
 
 
+@step
 def replace(world: World, number: int, options: str = "") -> None:
     """Lose one machine, unless it is lost already, and replace it."""
     team = world.team
@@ -317,6 +346,7 @@ def replace(world: World, number: int, options: str = "") -> None:
     team.finish()
 
 
+@step
 def add_programs(world: World, hosts: str, number: int) -> None:
     """Add lines to [hosts] that concern only one server."""
     team = world.team
@@ -329,6 +359,7 @@ def add_programs(world: World, hosts: str, number: int) -> None:
     team.finish()
 
 
+@step
 def add_house(world: World, number: int) -> None:
     """Add a maker on a new server, and switch parlays on. Ben leads, who has no passwords."""
     team, password = world.team, "ab" * 24
@@ -342,7 +373,8 @@ def add_house(world: World, number: int) -> None:
     team.accept(BEN, CLEO, APPROVE)
     team.call((BEN, CLEO), (number, SERVER))
     team.finish()
-    page = (ROOT / "docs/exchange/parlays.md").read_text()
+    world.servers = (number, *world.servers)
+    page = (ROOT / "docs/markets/parlays.md").read_text()
     *steps, asking = re.findall(r"(?s)```sh\n(.*?)\n```", page)[0].splitlines()
     typing = f"yes {password} | setsid -w {asking}"
     # These machines have no PAM, which `runuser` needs.
@@ -355,10 +387,14 @@ def add_house(world: World, number: int) -> None:
         team.type(BEN, f"echo y | {PROPOSE}")
     assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
     published = "psql -U quorumbook -Atc 'SELECT places FROM web_parlay_terms' quorumbook"
-    wait_until(lambda: "5000" in team.type(SERVER, published), WAIT_SECONDS, every=5)
-    assert "deposit 77" in team.type(number, f"curl -s http://10.0.0.{number}:7407/readyz")
+    wait_until(lambda: "5000" in team.type(SERVER, published), WAIT_SECONDS, every=2)
+    health = f"http://10.0.0.{number}:7407/readyz"
+    (maker,) = re.findall(r"deposit 77\S* USDC for (\w+)", team.type(number, f"curl -s {health}"))
+    world.deposit(maker)
+    team.type(number, f"until curl -fs {health}; do sleep 2; done")
 
 
+@step
 def withdraw(world: World) -> None:
     """Pay a part of Alice's cash to her wallet."""
     wallet, balance = "--wallet /media/safe/alice.key", world.chain.usdc.functions.balanceOf
@@ -367,17 +403,17 @@ def withdraw(world: World) -> None:
     before = world.ask("settlement status")["vault"]["sequence"]
     world.ask("account withdraw alice 1234.567891")
     wait_until(
-        lambda: world.ask("settlement status")["vault"]["final"] > before, WAIT_SECONDS, every=5
+        lambda: world.ask("settlement status")["vault"]["final"] > before, WAIT_SECONDS, every=2
     )
     await_settled(world)
     claimer = read_roles(world.team.home(BEN) / "exchange").public("claimer-wallet")
-    world.chain.skip_delay(claimer or OWNERS["alice"])
+    world.chain.skip_delay(world.vault, claimer or OWNERS["alice"])
     if claimer:
-        wait_until(balance(OWNERS["alice"]).call, WAIT_SECONDS, every=5)
+        wait_until(balance(OWNERS["alice"]).call, WAIT_SECONDS, every=2)
     else:
         world.ask(f"settlement claim {OWNERS['alice']} {wallet} --vault {world.vault}")
     assert balance(OWNERS["alice"]).call() == 1_234_567_891
-    assert balance(world.vault).call() == 2 * DEPOSIT - 1_234_567_891
+    assert balance(world.vault).call() == world.deposited - 1_234_567_891
 
 
 def standing(world: World, country: str) -> object:
@@ -387,6 +423,7 @@ def standing(world: World, country: str) -> object:
     return next(iter(answer.values()))
 
 
+@step
 def block_a_country(world: World) -> None:
     """Let Ana and Cleo change the file. Ben does not hear of it."""
     team = world.team
@@ -397,6 +434,30 @@ def block_a_country(world: World) -> None:
     assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
 
 
+def is_allowed_origin(world: World, origin: str) -> bool:
+    """Return whether a browser may show the API's answers to a page of `origin`."""
+    ask = f"curl -fsSi --cacert /media/authority.pem -H 'Origin: {origin}' {URL}/v1/markets"
+    answer = world.team.type(BEN, f"until {ask}; do sleep 1; done")
+    return f"access-control-allow-origin: {origin}" in answer.lower()
+
+
+@step
+def allow_origin(world: World, origin: str) -> None:
+    """Let Ben and Cleo add an origin to the file in use. Then the safes get that file."""
+    team = world.team
+    team.type(BEN, f"{SIGN}rm exchange.toml; cp exchange/exchange.toml .")
+    with (team.home(BEN) / "exchange.toml").open("a") as file:
+        file.write(f'\n[web]\ncors_origins = ["{origin}"]\n')
+    with pytest.raises(AssertionError, match="exit code 3"):
+        team.type(BEN, f"echo y | {PROPOSE}")
+    assert "all machines use" in team.type(CLEO, f"echo y | {SIGN}")
+    team.type(BEN, SIGN)
+    for number in (BEN, CLEO, SERVER):
+        team.begin(number, "quorumbook safe write")
+    team.finish()
+
+
+@step
 def renew_certificates(world: World) -> None:
     """Renew them early. Otherwise each machine would do that by itself in ten months."""
     for number in [one for one in world.servers if one > 10][:3]:

@@ -40,7 +40,7 @@ def variables_of(unit: dict[str, list[str]]) -> dict[str, str]:
     """Return a unit's environment. Files come after `Environment`, wherever they are named."""
     lines = [word for line in unit["Environment"] for word in shlex.split(line)]
     for file in needed(unit["EnvironmentFile"]):
-        lines += file.read_text().splitlines()
+        lines += [line for line in file.read_text().splitlines() if not line.startswith("#")]
     return {name: value for name, _, value in (line.partition("=") for line in lines)}
 
 

@@ -168,7 +168,7 @@ def upgrade_postgresql(world: World, programs: Path) -> None:
     )
     # These machines have no PAM, which runuser needs.
     as_postgres = "setpriv --reuid postgres --regid postgres --init-groups"
-    steps = "".join(blocks_of("operating-system.md")).replace("runuser -u postgres --", as_postgres)
+    steps = "".join(blocks_of("servers.md")).replace("runuser -u postgres --", as_postgres)
     team.type(SERVER, f"cd /; OLD={old} NEW={new}; export PGHOST=/run/postgresql\n{steps}")
     team.type(SERVER, "systemctl start multi-user.target timers.target")
     await_well(world, SERVER)

@@ -18,7 +18,7 @@ def roomy_base_port() -> int:
 
 def documented(name: str) -> list[str]:
     """Return the commands in a marked block of the page about members, without comments."""
-    page = (ROOT / "docs" / "exchange" / "members.md").read_text()
+    page = (ROOT / "docs" / "operate" / "bare-nodes.md").read_text()
     block = re.search(
         rf"<!-- {name}: a test executes this block -->\n```\n(.*?)```", page, re.DOTALL
     )

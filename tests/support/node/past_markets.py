@@ -6,6 +6,7 @@ resulting snapshot is stored, at the index of the old one.
 
 import asyncio
 import time
+from collections.abc import Callable
 from contextlib import closing
 from dataclasses import replace
 from typing import Final
@@ -34,6 +35,12 @@ def add_past_markets(deployment: Deployment, count: int) -> list[int]:
 
     They are named `past 1`, `past 2` and so on after the market's number, and have keys and terms.
     """
+    operator = bytes(deployment.operator_key().verify_key)
+    return change_snapshot(deployment, lambda venue: _fill(venue, operator, count))
+
+
+def change_snapshot(deployment: Deployment, change: Callable[[Venue], None]) -> list[int]:
+    """Restart the nodes with the state that `change` leaves. Return their processes."""
     index = asyncio.run(_take_snapshot(deployment))
     while not all(
         one and one.checkpoint.index == index for one in poll_status(deployment).values()
@@ -48,7 +55,7 @@ def add_past_markets(deployment: Deployment, count: int) -> list[int]:
     venue = restore(folder.read_genesis(), pages.items())
     state = venue.state
     position = (state.log_index, state.stamp_ns, state.chain_digest)
-    _fill(venue, bytes(deployment.operator_key().verify_key), count)
+    change(venue)
     state.log_index, state.stamp_ns, state.chain_digest = position
     state.touch(state.venue_page)
     frozen = venue.freeze()
@@ -79,8 +86,7 @@ async def _take_snapshot(deployment: Deployment) -> int:
 
 def _fill(venue: Venue, operator: bytes, count: int) -> None:
     state = venue.state
-    _apply(venue, [c.record(0, c.SessionOpen(operator, 16, bytes(32)).frame(0))])
-    session, frames = state.session_count, CommandFrames(1)
+    session, frames = open_session(venue, operator), CommandFrames(1)
     for done in range(0, count, _AT_ONCE):
         first = state.treasury.markets + 1
         markets = range(first, first + min(_AT_ONCE, count - done))
@@ -90,11 +96,23 @@ def _fill(venue: Venue, operator: bytes, count: int) -> None:
             frames.market_create_once(event, 100, 0, 0, name, key_number(name))
             frames.market_terms(market, 0, 1, rules_hash(name))
             frames.lifecycle(MARKET_CLOSE, market, 0)
-        _apply(venue, records_of(session, frames.take()))
+        apply_frames(venue, session, frames.take())
         for market in markets:
             frames.lifecycle(MARKET_RESOLVE, market, 10_000)
-        _apply(venue, records_of(session, frames.take()))
-    assert not any(venue.rejections[Code.OK + 1 :])
+        apply_frames(venue, session, frames.take())
+
+
+def open_session(venue: Venue, key: bytes) -> int:
+    """Return a new session of a public key."""
+    _apply(venue, [c.record(0, c.SessionOpen(key, 16, bytes(32)).frame(0))])
+    return venue.state.session_count
+
+
+def apply_frames(venue: Venue, session: int, frames: bytes) -> None:
+    """Execute commands, none of which may be rejected."""
+    _apply(venue, records_of(session, frames))
+    rejected = [Code(code) for code, times in enumerate(venue.rejections) if times and code]
+    assert rejected == [], rejected
 
 
 def _apply(venue: Venue, records: list[bytes]) -> None:

@@ -90,6 +90,14 @@ RECORDS = {
     Subject.SIGHTINGS: "SIGHTING",
     Subject.REPLICAS: "REPLICA",
     Subject.SETTLERS: "SETTLERS",
+    Subject.STAFF_LIMITS: "STAFF_LIMITS",
+    Subject.STAFF_MEMBERS: "STAFF_MEMBER",
+    Subject.STAFF_ACTS: "STAFF_ACT",
+    Subject.STAFF_MARKETS: "STAFF_MARKET",
+    Subject.STAFF_EVENTS: "STAFF_EVENT",
+    Subject.MAKER: "MAKER",
+    Subject.FUNDINGS: "FUNDING",
+    Subject.NOTES: "NOTE",
 }
 """What each subject's answer is made of."""
 

@@ -260,7 +260,12 @@ class ReferenceExchange:
 
     def command(self, *words: object) -> Any:
         """Return the JSON of an operator's command. Another repeats it if it needs a vote."""
-        return _TwoOperators(*self.operators[:2])(*map(str, words))
+        return self.terminal(*map(str, words))
+
+    @property
+    def terminal(self) -> Terminal:
+        """The command line behind `command`."""
+        return _TwoOperators(*self.operators[:2])
 
     def import_markets(self, file: Path) -> None:
         """List the markets of a file, and deposit what its maker needs."""

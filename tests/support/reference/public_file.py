@@ -18,7 +18,7 @@ from quorumbook.node.domain.limits import Limit
 from tests.support.paths import ROOT
 from tests.support.reference.differences import WAITS, Differences
 
-GUIDE: Final = ROOT / "docs/exchange/real-money-launch.md"
+GUIDE: Final = ROOT / "docs/start/real-money-launch.md"
 SERVER: Final = "127.0.0.1"
 """The guide's fourth server. Without TLS, passkeys work only on localhost."""
 _RESOLVERS: Final = (SERVER, "127.0.0.21", "127.0.0.22")

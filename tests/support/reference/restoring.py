@@ -7,13 +7,13 @@ from dataclasses import replace
 
 from quorumbook.cluster.operations.launch import operator_folder
 from quorumbook.cluster.operations.launch.approving import approve
-from quorumbook.cluster.operations.launch.installing import replicas_of
 from quorumbook.cluster.operations.launch.invitations import invitations_in
 from quorumbook.cluster.operations.launch.joining import join
 from quorumbook.cluster.operations.launch.leading import launch
 from quorumbook.cluster.operations.launch.people import Operator, Person
 from quorumbook.cluster.operations.launch.proposing import operators_secrets
 from quorumbook.cluster.operations.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.operations.launch.settings import replicas_of
 from quorumbook.cluster.operations.public_file.exchange_file import FILE
 from quorumbook.cluster.services.backups.files import StoreError
 from quorumbook.config.sealed_files import read_unsealed

@@ -10,7 +10,7 @@ from quorumbook.cluster.demo.rehearsal.local_machine import LocalMachine
 from quorumbook.cluster.demo.rehearsal.processes import Process
 from quorumbook.cluster.operations.launch.machine import Machine
 from quorumbook.cluster.operations.machines.database_roles import GROUP, OWNER
-from quorumbook.cluster.operations.machines.placement import DATABASE_PORT
+from quorumbook.cluster.operations.public_file.placement import DATABASE_PORT
 from quorumbook.cluster.runtime.local.fork_server import ForkServer
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.reference.forking import ForkedProcess

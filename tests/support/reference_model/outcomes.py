@@ -27,10 +27,12 @@ class ModelOutcomes(ModelLifecycle):
         named = [number for number in range(1_024) if number in command.ordinals]
         fits = len(named) > 0 and max(named) < len(event.markets)
         require(fits, Code.OUTCOMES_INVALID)
+        remaining = remaining_of(event)
+        require(all(event.markets[number] in remaining for number in named), Code.OUTCOMES_INVALID)
         require(1 <= command.lots <= self.limits[Limit.LOTS_PER_ORDER], Code.SIZE_OUT_OF_RANGE)
         gives = [event.markets[number] for number in named]
-        gets = [market for market in event.markets if market not in gives]
-        for market in event.markets:
+        gets = [market for market in remaining if market not in gives]
+        for market in remaining:
             self._check_gain(account, market, command.lots)
         fee = self.limits[Limit.CONVERSION_FEE_BPS] * command.lots
         self._check_cost(fee)
@@ -55,11 +57,11 @@ class ModelOutcomes(ModelLifecycle):
     def _mergeoutcomes(self, command: life.MergeOutcomes) -> Outcome:
         account, event = self._pool(command.account, command.event, PauseLevel.CANCEL_ONLY)
         require(1 <= command.lots <= self.limits[Limit.LOTS_PER_ORDER], Code.SIZE_OUT_OF_RANGE)
-        for market in event.markets:
+        for market in remaining_of(event):
             held = account.positions.get(market.number, ModelPosition())
             require(held.yes_free >= command.lots, Code.INSUFFICIENT_SHARES)
             self._check_loss(account, market, command.lots)
-        for market in event.markets:
+        for market in remaining_of(event):
             account.positions[market.number].yes_free -= command.lots
         account.cash_free += WHOLE * command.lots
         self._fact(account.number, "outcomes", lots=command.lots, detail=command.event)
@@ -87,7 +89,7 @@ class ModelOutcomes(ModelLifecycle):
         most: PauseLevel,
         stopping: MarketState | None = None,
     ) -> tuple[ModelAccount, ModelEvent]:
-        """Return an account and an exclusive event with no paused or settled market."""
+        """Return an account and an exclusive event that is not paused, and not decided."""
         require(number in self.accounts, Code.UNKNOWN_ACCOUNT)
         require(event_number in self.events, Code.UNKNOWN_EVENT)
         account, event = self.accounts[number], self.events[event_number]
@@ -96,7 +98,9 @@ class ModelOutcomes(ModelLifecycle):
         require(not stopped, Code.MARKET_NOT_OPEN)
         require(bool(event.exclusive) and len(event.markets) > 1, Code.EVENT_NOT_EXCLUSIVE)
         settled = any(market.state in SETTLED for market in event.markets)
-        require(not settled, Code.EVENT_SETTLED)
+        has_only_losers = not any(market.price for market in event.markets)
+        goes_on = self.rules >= 9 and has_only_losers and len(remaining_of(event)) > 1
+        require(not settled or goes_on, Code.EVENT_SETTLED)
         return account, event
 
     def _require_room(self, account: ModelAccount, gets: list[ModelMarket]) -> None:
@@ -187,6 +191,11 @@ class ModelOutcomes(ModelLifecycle):
             window, quorum = max(window, market.terms[0]), max(quorum, market.terms[1])
         market.terms = (window, quorum, command.rules_hash)
         return Outcome(Code.OK)
+
+
+def remaining_of(event: ModelEvent) -> list[ModelMarket]:
+    """Return the outcomes that have no final price."""
+    return [market for market in event.markets if market.state not in SETTLED]
 
 
 def pool_of(market: ModelMarket) -> list[ModelMarket]:

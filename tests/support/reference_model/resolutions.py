@@ -7,7 +7,7 @@ from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from tests.support.commands import lifecycle as life
 from tests.support.engine.venue_driver import SECOND_NS
 from tests.support.reference_model.book import WHOLE
-from tests.support.reference_model.lifecycle import Due
+from tests.support.reference_model.lifecycle import UNDER_WAY, Due
 from tests.support.reference_model.outcomes import ModelOutcomes
 from tests.support.reference_model.records import (
     SETTLED,
@@ -76,10 +76,12 @@ class ModelResolutions(ModelOutcomes):
         seen = (command.last_market, command.unsettled)
         require(seen == (markets[-1].number, len(markets)), Code.EVENT_CHANGED)
         for market in markets:
-            require(market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
             known = self.resolutions.get(market.number, ModelResolution())
             require(not self._has_ended(known), Code.RESOLUTION_PENDING)
         results = list(zip(markets, self._event_prices(command, markets), strict=True))
+        for market in markets:
+            if market.state != MarketState.CLOSED:
+                self._close_market(market)
         if not markets[0].event.exclusive:
             for result in results:
                 self._propose_together([result], command.evidence)
@@ -249,6 +251,9 @@ class ModelResolutions(ModelOutcomes):
             for other in market.event.markets
             if other is not market and other.state not in SETTLED
         ]
+        trades = any(other.state in UNDER_WAY for other in market.event.markets)
+        if self.rules >= 9 and price == 0 and trades:
+            return True
         stages = [known.stage for known in others]
         proposed = [known.price for known in others if known.stage == ResolutionStage.PROPOSED]
         total = price + self._prices(market) + sum(proposed)

@@ -142,8 +142,11 @@ class VaultModel:
         """Apply a batch's payload or a piece, or refuse it."""
         reader = Reader(payload)
         self._begin_pools(reader)
-        locked = self._move_positions(reader)
+        earlier = dict(self.prices)
+        locked, moves = self._move_positions(reader)
         self._settle_prices(reader)
+        for number, sets, sums in moves:
+            self._check_sets(number, sets, sums, earlier)
         self._pay_out(reader)
         gained, _ = self._apply_deltas(reader, 0)
         if gained + locked != 0:
@@ -170,30 +173,42 @@ class VaultModel:
             self.pools[last] = Pool(markets, resolve_by)
             self.pool_of.update(dict.fromkeys(markets, last))
 
-    def _move_positions(self, reader: Reader) -> int:
+    def _move_positions(self, reader: Reader) -> tuple[int, list[tuple[int, int, dict[int, int]]]]:
+        """Return the new collateral, and for each pool its sets and the sum in each market."""
         total = last = 0
+        moves = []
         for _ in range(reader.take(2)):
             last = require_ascending(last, reader.take(4))
             pool = self.pools[last]
             sets, count = reader.take(8, signed=True), reader.take(2)
-            settled = any(market in self.prices for market in pool.markets)
-            if count == 0 or (sets and (count != len(pool.markets) or count == 1 or settled)):
-                raise RefusedError(f"BadSets {last}")
-            locked, market = sets, 0
+            locked, market, sums = sets, 0, {}
             for _ in range(count):
                 market = require_ascending(market, reader.take(4))
                 if self.pool_of.get(market) != last or market in self.prices:
                     raise RefusedError(f"BadMarket {market}")
-                moved, shorter = self._apply_deltas(reader, market)
-                if moved != sets:
-                    raise RefusedError(f"PositionsUnbalanced {market}")
+                sums[market], shorter = self._apply_deltas(reader, market)
                 locked += shorter
+            moves.append((last, sets, sums))
             pool.sets += sets
             pool.locked += SCALE * locked
             if pool.locked < 0:
                 raise RefusedError(f"pool {last} holds {pool.locked}")
             total += SCALE * locked
-        return total
+        return total, moves
+
+    def _check_sets(
+        self, pool: int, sets: int, sums: dict[int, int], earlier: dict[int, int]
+    ) -> None:
+        """Refuse sets that miss a market. Version 3 spares the outcomes that have lost."""
+        markets = self.pools[pool].markets
+        spares = self.version > 2 and len(markets) > 1
+        needed = [market for market in markets if not (spares and self.prices.get(market) == 0)]
+        has_price = any(market in earlier for market in needed)
+        if not sums or (sets and (len(markets) == 1 or has_price)):
+            raise RefusedError(f"BadSets {pool}")
+        for market in needed:
+            if sums.get(market, 0) != sets:
+                raise RefusedError(f"PositionsUnbalanced {market}")
 
     def _apply_deltas(self, reader: Reader, book: int) -> tuple[int, int]:
         """Return the sum of the changes, and by how much all shorts grew."""

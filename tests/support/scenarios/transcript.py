@@ -22,6 +22,7 @@ from tests.support.scenarios import (  # noqa: F401  (more sentences)
     group_statements,
     risk_statements,
     rule_statements,
+    staff_statements,
     vault_statements,
 )
 from tests.support.scenarios.amounts import TIME_DIGITS, parse, price, shares, usdc

@@ -28,7 +28,7 @@ _GIVE_UP_SECONDS: Final = 120
 
 def documented_caddyfile() -> str:
     """Return the manual's settings for two web processes."""
-    page = (ROOT / "docs/exchange/web-process.md").read_text()
+    page = (ROOT / "docs/operate/site.md").read_text()
     (found,) = (text for text in re.findall(r"(?s)```caddyfile\n(.*?)```", page) if "(web)" in text)
     return str(found)
 

@@ -11,10 +11,12 @@ _REAL: Final = {
     "test_api",
     "test_batches",
     "test_document",
+    "test_embeds",
     "test_fast_path",
     "test_forkast",
     "test_history",
     "test_idempotency",
+    "test_joined_orders",
     "test_money",
     "test_order_lookups",
     "test_order_states",
@@ -27,6 +29,7 @@ _REAL: Final = {
     "test_request_input",
     "test_stream_orders",
     "test_streams",
+    "test_support",
     "test_websocket_protocol",
 }
 """The tests of orders and money. Most others let an operator act for an account, or need a wallet

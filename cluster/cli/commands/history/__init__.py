@@ -3,6 +3,7 @@
 import click
 
 from quorumbook.cluster.cli.commands.history import (
+    counterparties,
     export,
     publish,
     queries,
@@ -28,6 +29,7 @@ def command() -> None:
 for one in (
     *queries.COMMANDS,
     revenue.revenue,
+    counterparties.counterparties,
     trace.trace,
     export.export,
     *recorder.COMMANDS,

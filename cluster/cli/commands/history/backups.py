@@ -6,11 +6,11 @@ from typing import Final
 
 from quorumbook.client.history import location
 from quorumbook.cluster.cli.commands.options.backup_options import KeyChoice, warn
-from quorumbook.cluster.operations.deploy.wanted import read_wanted
-from quorumbook.cluster.operations.launch.installing import replicas_of
+from quorumbook.cluster.operations.deploy.saved_file import read_saved
 from quorumbook.cluster.operations.launch.machine import Machine
 from quorumbook.cluster.operations.launch.messages import Agreement, decode
 from quorumbook.cluster.operations.launch.safes import AGREEMENT
+from quorumbook.cluster.operations.launch.settings import replicas_of
 from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.backups import backup_key
@@ -35,7 +35,9 @@ def open_backups(address: str, choice: KeyChoice) -> Store:
     """Return the named backups, or else this exchange's. Raises DeploymentError, OSError."""
     of_unit = _of_unit(choice.data, "backup.env")
     variables = of_unit | dict(os.environ)
-    address = address or variables.get(_STORE) or read_wanted(choice.data).backups
+    address = address or variables.get(_STORE, "")
+    if not address and holds_cluster(choice.data):
+        address = read_saved(choice.data).backups
     if not address:
         raise DeploymentError(
             "no backups are known here: run this as root on the recorder's server, or name their "

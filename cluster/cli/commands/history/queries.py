@@ -11,6 +11,7 @@ import click
 from quorumbook.client import ClientError
 from quorumbook.client.history.paging import full_page
 from quorumbook.client.history.records import Candle, Disposal, EntryType
+from quorumbook.cluster.cli.commands.history.reading import current_history
 from quorumbook.cluster.cli.commands.history.recorded_markets import MARKET, MARKET_OR_ALL
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.durations import Duration
@@ -346,22 +347,23 @@ def _disposals(account: int, since_ns: int, until_ns: int, history: "History") -
 
 @click.command("book")
 @click.argument("market", type=MARKET)
-@click.option("--log-index", type=click.IntRange(0), default=0, help="By default the last one.")
+@_moment
 @partial_option
 @data_option
 @json_option
-def book(market: int, *, log_index: int, data: Path, as_json: bool) -> None:
-    """Show the depth of MARKET after a log entry, in YES terms.
+def book(market: int, *, log_index: int, at_ns: int, data: Path, as_json: bool) -> None:
+    """Show the depth of MARKET now, at a time or after a log entry, in YES terms.
 
     Example: quorumbook history book 1 --log-index 5000
     """
-    found = _ask(data, lambda history: history.book(market, log_index))
+    found = _ask(data, lambda history: history.book(market, log_index, at_ns=at_ns))
     if as_json:
         print_json(found._asdict())
         return
     rows = [("ask", price_text(at), shares(lots)) for at, lots in reversed(found.asks)]
     rows += [("bid", price_text(at), shares(lots)) for at, lots in found.bids]
-    print_table(f"market {market} at log index {found.log_index}", ("", "price", "shares"), rows)
+    moment = at_text(at_ns) if at_ns else f"log index {found.log_index}"
+    print_table(f"market {market} at {moment}", ("", "price", "shares"), rows)
 
 
 @click.command("markets")
@@ -371,13 +373,28 @@ def book(market: int, *, log_index: int, data: Path, as_json: bool) -> None:
 @partial_option
 @data_option
 @json_option
-def markets(*, event: int, data: Path, as_json: bool, **period: int) -> None:
+def markets(*, event: int, since_ns: int, until_ns: int, data: Path, as_json: bool) -> None:
     """Show all markets with their volume, in whole hours of a period, and open interest.
+
+    Volume is face value: 1.00 for each traded share.
 
     Example: quorumbook history markets --since 2027-01-01T00:00:00Z
     """
-    found = _ask(data, lambda history: history.markets(event=event, totals=True, **period))
-    views.say_items(found, views.MARKETS, json=as_json)
+    from quorumbook.client.history.markets import read_markets
+    from quorumbook.cluster.services.web.support.titles import read_titles
+
+    with current_history(data) as transaction:
+        found = read_markets(transaction, event, since_ns, until_ns)
+        titles = read_titles(transaction, [summary.market for summary in found])
+    fields = [
+        views.as_json(summary) | {"title": titles[summary.market].whole, "volume": summary.volume}
+        for summary in found
+    ]
+    if as_json:
+        print_json(fields)
+        return
+    rows = [[column.of(None, named) for column in views.MARKETS] for named in fields]
+    print_table("", [column.head for column in views.MARKETS], rows)
 
 
 @click.command("leaders")
@@ -390,7 +407,9 @@ def markets(*, event: int, data: Path, as_json: bool, **period: int) -> None:
 @data_option
 @json_option
 def leaders(*, by: str, market: int, limit: int, data: Path, as_json: bool) -> None:
-    """Rank accounts by realized profit, volume or fees.
+    """Rank accounts by realized profit, money traded or fees.
+
+    `--by volume` ranks by the money traded: what an account has paid and received for shares.
 
     Example: quorumbook history leaders --by volume
     """

@@ -32,7 +32,7 @@ def roles(folder: Path, *, data: Path, keep_passwords: bool = False) -> Result:
     """Write roles.sql, and each program's new address of the database, to the new FOLDER.
 
     It changes nothing: a superuser runs the script. The present login keeps working.
-    docs/exchange/history.md has the steps.
+    docs/operate/bare-nodes.md#database-roles has the steps.
 
     Example: quorumbook history roles new-roles
     """

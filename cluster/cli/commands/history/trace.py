@@ -12,7 +12,7 @@ from quorumbook.cluster.cli.commands.options.history_lag import partial_option, 
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.settlement.vault_options import Access, place_options
-from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.console import price, print_lines, shares
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.clients import read
@@ -21,6 +21,7 @@ from quorumbook.cluster.services.settlement.bound_vault import bound_vault, sett
 if TYPE_CHECKING:
     from quorumbook.client.history import History
     from quorumbook.client.history.records import FillRecord, PastOrder
+    from quorumbook.cluster.services.web.support.orders import OrderStory
 
 _ID = click.IntRange(1, (1 << 63) - 1)
 
@@ -43,29 +44,48 @@ class _Stage(NamedTuple):
 def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Access) -> Result:
     """Print the stages of an order or a fill, with their times and the settling transaction.
 
-    It reads the history and the chain, so it works for every order, also with tracing off.
+    The order's limit and the book that it met explain its price. It reads the history and the
+    chain, so it works for every order, also with tracing off.
 
     Example: quorumbook history trace --order 17
     """
     from quorumbook.cluster.operations.deploy.history import open_history
+    from quorumbook.cluster.services.web.support.orders import explain_order
 
     if (order_id is None) == (fill_id is None):
         raise click.UsageError("give either --order or --fill")
     with failures_explained(ClientError), open_history(access.data) as history:
         require_current(history, access.data)
         orders, fills = _find(history, order_id or 0, fill_id or 0, market)
-        batches = history.batches_of(fills)
+        story, batches = explain_order(history, orders[-1]), history.batches_of(fills)
         sealed = list(dict.fromkeys(filter(None, batches.values())))
         stages = [*_trading_stages(orders, batches), *_batch_stages(history, sealed)]
     stages.sort(key=lambda one: one.stamp_ns)
     found, began_ns = _transactions(access, sealed) if sealed else [], stages[0].stamp_ns
     rows = [(at_text(at), f"{(at - began_ns) / 1e9:.3f}", *rest) for at, *rest in stages]
     lines = (f"batch {one['batch']}: transaction {one['hash']} {one['url'] or ''}" for one in found)
+    book = story.book and story.book._asdict()
     return Result(
-        {"stages": [one._asdict() for one in stages], "transactions": found},
+        {
+            "stages": [one._asdict() for one in stages],
+            "transactions": found,
+            "limit": story.order.price or None,
+            "book": book,
+        },
         Table(("time", "seconds", "stage", "detail"), rows),
         *map(str.strip, lines),
+        *_book_text(story),
     )
+
+
+def _book_text(story: "OrderStory") -> Iterator[str | Table]:
+    if story.book is not None:
+        outcome, bids, asks = story.book
+        levels = [*(("ask", *level) for level in asks[::-1]), *(("bid", *level) for level in bids)]
+        title = f"the book of {outcome.upper()} that order {story.order.order_id} met"
+        rows = [(side, price(at), shares(lots)) for side, at, lots in levels]
+        yield Table(("", "price", "shares"), rows, title) if rows else f"{title} was empty"
+    yield from story.notes
 
 
 def _find(
@@ -94,7 +114,8 @@ def _trading_stages(
 
     for order in orders:
         whose = f"order {order.order_id} of account {order.account} in market {order.market}"
-        yield _Stage(order.opened_ns, "placed", whose)
+        limit = f", limit {price(order.price)}" if order.price else ""
+        yield _Stage(order.opened_ns, "placed", whose + limit)
     for fill, batch in batches.items():
         what = f"fill {fill.fill_id}: {decimal(fill.lots, 2)} shares at {decimal(fill.price, 4)}"
         where = f"batch {batch.sequence}" if batch else "no batch"

@@ -15,7 +15,7 @@ from quorumbook.cluster.cli.commands.reporting.currency import money
 from quorumbook.cluster.cli.commands.venue_access import read
 from quorumbook.cluster.runtime.output.console import price, print_lines, shares
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.market_table import RESOLVED, outcome_text
 from quorumbook.node.domain.units import PRICE_SCALE
 
 yes_option = click.option(
@@ -53,11 +53,6 @@ class Stake(NamedTuple):
         title = self.titles.of(market) or "placeholder"
         held = f"{shares(market.open_interest)} shares"
         return f"  market {market.number}: {title}{result} ({held}{last})"
-
-
-def outcome_text(outcome: int) -> str:
-    """Return YES, NO, or a price between them."""
-    return {PRICE_SCALE: "YES", 0: "NO"}.get(outcome) or price(outcome)
 
 
 async def read_stake(data: Path, client: Client, event: int) -> Stake:

@@ -28,6 +28,15 @@ def is_joined_server(data: Path) -> bool:
     return os.path.exists(_HOST) and (data.resolve() == _DATA.resolve() or not holds_cluster(data))  # noqa: PTH110
 
 
+def refuse_joined_server(data: Path) -> None:
+    """Raise DeploymentError for a server's data folder, whose programs belong to systemd."""
+    if is_joined_server(data) and data.resolve() == _DATA.resolve():
+        raise DeploymentError(
+            f"{data} belongs to a launched server. To change the exchange, give `quorumbook apply` "
+            "an operator's folder, such as --data ~/exchange"
+        )
+
+
 def units_here(data: Path) -> "list[UnitState]":
     """Return all units of a joined server; none elsewhere, or for another user than root."""
     if os.geteuid() or not is_joined_server(data):

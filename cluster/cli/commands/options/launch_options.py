@@ -134,7 +134,7 @@ def operators_result(agreement: "Agreement", left: Mapping[str, str] | None = No
     if proposal.restore:
         lines.append(
             "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then "
-            f"{proposal.quorum.size} operators run `quorumbook pause none`"
+            f"{proposal.signatures_needed} of the operators run `quorumbook pause none`"
         )
     lines += [
         f"an earlier change is unfinished: {name}: {text}" for name, text in (left or {}).items()

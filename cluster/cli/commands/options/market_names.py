@@ -1,6 +1,5 @@
 """The types of arguments and options that name a market or an event, by number or by title."""
 
-from contextlib import suppress
 from difflib import get_close_matches
 from functools import partial
 from pathlib import Path
@@ -12,7 +11,7 @@ from quorumbook.cluster.cli.commands.options.titles import read_titles, titles_o
 from quorumbook.cluster.cli.commands.options.values import NUMBER, NUMBER_OR_ALL, owner_of
 from quorumbook.cluster.cli.commands.venue_access import read
 from quorumbook.cluster.runtime.output.visible_text import visible
-from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
+from quorumbook.cluster.runtime.parsing.titles import is_called, names_for
 from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.node.domain.terms import MarketState
@@ -116,20 +115,8 @@ def _events_called(text: str, data: Path, *, archived: bool) -> list[int]:
     return [one.number for one in events if is_called(text, one.name, titles.of(one))]
 
 
-def is_called(text: str, name: str, title: str) -> bool:
-    """Return whether a text is the title of an event or a market, or the one that it had first."""
-    return name_key(text) == name_key(title) or name_key(name) in _names_for(text)
-
-
-def _names_for(text: str) -> set[str]:
-    """Return the names in the log that a title may have got."""
-    with suppress(UnicodeEncodeError):
-        return {name_key(one) for one in (text, log_name(text), log_name(plain_name(text)))}
-    return {name_key(text)}
-
-
 def _called(text: str, markets: list[NamedMarket]) -> list[NamedMarket]:
-    names = {_printed(one) for one in _names_for(text)}
+    names = {_printed(one) for one in names_for(text)}
     return [one for one in markets if _printed(one.name) == _printed(text)] or [
         one for one in markets if _printed(plain_name(one.name)) in names
     ]

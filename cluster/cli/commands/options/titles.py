@@ -14,6 +14,7 @@ from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.parsing.titles import log_name
+from quorumbook.cluster.runtime.venue.clients import cluster_id_of
 from quorumbook.config import ConfigError
 
 if TYPE_CHECKING:
@@ -51,7 +52,7 @@ def read_texts(
     """Return the catalogue's entries of events and their markets; none while the database fails."""
     from quorumbook.cluster.runtime.catalogue.tables import Subjects
 
-    cluster_id = bytes.fromhex(open_deployment(data).cluster_id)
+    cluster_id = cluster_id_of(data)
     subjects = Subjects(
         cluster_id, {one.number: one for one in events}, {one.number: one for one in markets}
     )

@@ -33,7 +33,7 @@ class Result:
     ) -> None:
         """Print `record` with --json, else the lines and tables of `text`; exit 1 if `failed`."""
         self._record = record
-        self._text = text
+        self.text = text
         self._failed = failed
 
     def show(self, *, as_json: bool) -> None:
@@ -41,7 +41,7 @@ class Result:
         if as_json:
             print_json(self._record if isinstance(self._record, Mapping) else list(self._record))
         else:
-            for part in self._text:
+            for part in self.text:
                 if isinstance(part, Table):
                     columns = [one.replace("USDC", currency()) for one in part.columns]
                     print_table(part.title, columns, part.rows)

@@ -11,9 +11,7 @@ from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, 
 from quorumbook.cluster.cli.commands.options.subjects import typed_address
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.operations.deploy.payer import maker_file
-from quorumbook.cluster.operations.deploy.programs import MAKER
 from quorumbook.cluster.operations.machines import roles
-from quorumbook.cluster.operations.machines.kept_keys import wallet_name
 from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
@@ -60,7 +58,5 @@ def turned_on(data: Path) -> Iterator[Transaction]:
 
 def own_maker(data: Path) -> bytes | None:
     """Return the address of the exchange's market maker, if this folder knows one."""
-    reported = (data / roles.FILE).exists() and roles.read_roles(data).public(
-        wallet_name(Path(MAKER.wallet))
-    )
+    reported = (data / roles.FILE).exists() and roles.read_roles(data).public("maker-wallet")
     return typed_address(reported) if reported else maker_in(maker_file(data))

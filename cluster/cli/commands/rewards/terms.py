@@ -18,7 +18,7 @@ from quorumbook.cluster.cli.commands.reporting.failures import failures_explaine
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.rewards.tables import OFF, open_tables, own_maker, turned_on
 from quorumbook.cluster.operations.deploy.programs import PAYER
-from quorumbook.cluster.operations.deploy.wanted import read_wanted
+from quorumbook.cluster.operations.deploy.saved_file import read_saved, wants
 from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
 from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms, day_text
 from quorumbook.cluster.runtime.local.deployment import holds_cluster, open_deployment
@@ -43,7 +43,7 @@ _PERCENT: Final = _Percent("percent", 100, BPS_SCALE - 1)
 
 
 def _without_payer(data: Path) -> list[str]:
-    if not holds_cluster(data) or open_deployment(data).is_spread or PAYER in read_wanted(data):
+    if not holds_cluster(data) or open_deployment(data).is_spread or wants(read_saved(data), PAYER):
         return []
     return ["no payer runs, so nothing is calculated or paid: `quorumbook up --payer` starts it"]
 

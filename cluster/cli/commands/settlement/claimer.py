@@ -16,7 +16,8 @@ from quorumbook.cluster.cli.commands.options.values import USDC
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.settlement.vault_options import Access, address, place_options
-from quorumbook.cluster.operations.deploy.claimer import DAILY_GAS, LEAST, RELAY_LEAST, key_file
+from quorumbook.cluster.operations.deploy.claimer import DAILY_GAS, RELAY_LEAST, key_file
+from quorumbook.cluster.operations.deploy.plan import LEAST
 
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 _WEI: Final = 10**18

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.backups.lost_credit import LostCredit
     from quorumbook.cluster.services.settlement.procedures.removed_deposits import InboxInBlock
 
-_PAGE: Final = "docs/on-call/removed-deposit.md"
+_PAGE: Final = "docs/on-call/settlement.md#a-removed-deposit"
 _NOT_HALTED: Final = (
     "These providers do not show a credited deposit, but may only lag. If settlers alarm "
     "other_history, or this stays so for a minute, run `quorumbook pause halted`"
@@ -102,7 +102,7 @@ def repair(
         return _next("wait", "The new deposits are not final yet. Wait about 20 minutes")
     if final.last_batch < lost.posted:  # Only the running settlers can send it again.
         return _next("wait", f"Batch {lost.posted} is not final yet. Keep the settlers running")
-    return _restore_steps(lost, store, address)
+    return _restore_point(lost, address)
 
 
 async def _vault_and_halt(client: Client) -> tuple[VaultRecord, bool]:
@@ -146,25 +146,14 @@ def _fill_inbox(access: Access, state: VaultRecord, missing: int, least: int) ->
     return _next("wait", "The inbox is filled. Wait about 20 minutes until that is final")
 
 
-def _restore_steps(lost: "LostCredit", store: str, vault: str) -> Result:
+def _restore_point(lost: "LostCredit", vault: str) -> Result:
     index = lost.log_index - 1
     return Result(
         {"next": "restore", "to_index": index, "undone_since_ns": lost.stamp_ns},
         f"The deposit that was credited at {at_text(lost.stamp_ns)} can never return. A restore "
-        f"undoes all commands since then. Next, as {_PAGE} explains:",
-        "  1. Let the other operators run this command too. Then stop all programs.",
-        "  2. On each signer's machine, as the signer's user:",
-        f"       quorumbook settlement forget --vault {vault} --record SIGNED.DB",
-        "  3. Restore the exchange. If `launch` has made it:",
-        f"       quorumbook launch exchange.toml --safe SAFE --to-index {index}",
-        "     Otherwise:",
-        f"       quorumbook backup restore {store} NEW --secrets SAFE --to-index {index}",
-        f"       quorumbook backup restore-database {store} --data NEW",
-        "     Start all programs, with a new store for the backups.",
-        "  4. Repeat what was undone: revocations, stops, results and disputes.",
-        "  5. Cancelled orders rest again. Two operators run `quorumbook pause cancel-only`, and",
-        "     `quorumbook pause none` once the traders have had time to cancel.",
-        "  6. Check all balances with `quorumbook settlement reconcile`.",
+        "undoes all commands since then.",
+        f'Keep all programs running, and follow "Restore" in {_PAGE}, with --vault {vault} and '
+        f"--to-index {index}.",
     )
 
 

@@ -85,7 +85,7 @@ def split() -> None:
 
     Run the commands in this order: prepare and sign (each operator), send. Settlers then send the
     batch itself. Version 1 of the vault cannot do this, and version 3 does not need it. See "A
-    batch that is too large" in docs/exchange/old-vaults.md.
+    batch that is too large" in docs/operate/old-vaults.md.
 
     Example: quorumbook settlement split prepare parts.json --config settler.toml
     """

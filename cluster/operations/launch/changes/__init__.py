@@ -1,4 +1,4 @@
-"""Plans how a running exchange gets from its public file to a new one: `launch --change`.
+"""Plans how a running exchange gets other servers, programs or people.
 
-`launch --add` is such a change that only adds programs. `updating` has the servers' side.
+`updating` has the servers' side.
 """

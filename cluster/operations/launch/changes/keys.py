@@ -12,9 +12,9 @@ from quorumbook.cluster.operations.launch.machine_keys import (
 )
 from quorumbook.cluster.operations.launch.messages import SIGNER, Agreement, Proposal, seal
 from quorumbook.cluster.operations.launch.safes import Safe
-from quorumbook.cluster.operations.launch.settings import Needs
 from quorumbook.cluster.operations.launch.waiting import FixedTextError
 from quorumbook.cluster.operations.machines.own_keys import new_secret, public_part
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.change_plans import Change, Handover
 
 MOVABLE: Final = WEB_KEYS | PROGRAMS_WALLETS
@@ -77,6 +77,8 @@ def plan_keys(
             plan.handed[name] = Handover(holders[0] if holders else first, before.keys[name])
             plan.saved.update([name] * (not holders))
 
+    if not new.has_vault:
+        return plan
     former = [one for one in old.hosts.nodes if one not in new.hosts.nodes or one in gone]
     coming = [one for one in proposal.nodes if one.host not in old.hosts.nodes or one.host in gone]
     people = set[str]().union(*(new.administrators_of(one.host) for one in coming))

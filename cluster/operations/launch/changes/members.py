@@ -47,6 +47,10 @@ def members_after(
     data: Path, before: Proposal, file: ExchangeFile, *, resumes: bool
 ) -> tuple[Members | None, Node | None]:
     """Return the members for a file, and the node that must leave. Raises DeploymentError."""
+    if len({*before.file.hosts.nodes}) == 1 or len({*file.hosts.nodes}) == 1:
+        if file.hosts.nodes != before.file.hosts.nodes:
+            raise RefusedError("nodes that share a server cannot move. A restore gives them others")
+        return before.members, None
     listed = running_members(data)
     nodes, wanted = _nodes_in(listed), file.hosts.nodes
     voters = {nodes[number].host: nodes[number] for number in listed.final_voters}

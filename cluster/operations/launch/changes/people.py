@@ -47,9 +47,9 @@ def require_quorum(file: ExchangeFile, quorum: Quorum, newcomers: Collection[str
     if returning := [one for one in newcomers if file.operators[one] in quorum.revoked]:
         raise RefusedError(f"the key of {returning[0]} is revoked permanently: make a new one")
     valid = [name for name, key in file.operators.items() if key not in quorum.revoked]
-    if len(staying := [one for one in valid if one not in newcomers]) < quorum.size:
+    if len(staying := [one for one in valid if one not in newcomers]) < quorum.needed(file):
         raise RefusedError(
-            f"this leaves no quorum: {quorum.size} of today's operators must stay, not "
+            f"this leaves no quorum: {quorum.needed(file)} of today's operators must stay, not "
             f"{len(staying)}. First add the new operators, and then remove the others"
         )
 

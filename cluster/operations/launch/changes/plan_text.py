@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from typing import Final
 
-from quorumbook.cluster.operations.launch.changes.additions import MARKET_PROGRAMS
+from quorumbook.cluster.operations.deploy.programs import OF_MARKETS, WEBHOOKS
 from quorumbook.cluster.operations.launch.machine_keys import PROGRAMS_WALLETS
 from quorumbook.cluster.operations.launch.messages import SIGNER, Proposal
 from quorumbook.cluster.operations.launch.quoting import quoted
-from quorumbook.cluster.operations.machines.folders import DATABASE_CLIENT
+from quorumbook.cluster.operations.machines.plan import DATABASE_CLIENT
 from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
 
 BOTH_AUTHORITIES: Final = "next-authorities.pem"
@@ -84,7 +84,7 @@ def _steps(proposal: Proposal, change: Change) -> Iterator[str]:
         yield f"Node {new.number} on {new.host} takes the place of node {old.number} on {old.host}."
         if SIGNER in change.saved_keys:
             yield "Its administrator brings the signer's key with `join --safe`."
-        else:
+        elif file.has_vault:
             yield "It makes a new signer's key, and the old one is rotated out of the vault."
     for name, handover in sorted(change.handed.items()):
         if handover.public:
@@ -111,7 +111,8 @@ def _steps(proposal: Proposal, change: Change) -> Iterator[str]:
 def _waits(proposal: Proposal, change: Change) -> Iterator[str]:
     hosts = proposal.file.hosts
     newcomers = "".join(f", and {name}" for name in change.newcomers)
-    yield f"`approve` by {proposal.quorum.size} operators who stay{newcomers}."
+    if proposal.file.has_vault:
+        yield f"`approve` by {proposal.quorum.size} operators who stay{newcomers}."
     yield f"`join` on {', '.join(change.hosts)}."
     if set(change.new_servers) & set(hosts.nodes):
         yield "the new node to catch up with the others."
@@ -157,7 +158,9 @@ def _effects(proposal: Proposal, change: Change) -> Iterator[str]:
         yield "PostgreSQL restarts once if it needs more connections."
     if change.changes_databases and set(file.hosts.databases) <= set(change.new_servers):
         yield "The database comes from the backups. Its older history needs the old server's safe."
-    if paused := sorted(added & removed & {*MARKET_PROGRAMS, "claimer", "payer"}):
+    if paused := sorted(
+        added & removed & {*(kind.name for kind in OF_MARKETS), "claimer", "payer"}
+    ):
         yield f"These programs pause while they move: {', '.join(paused)}."
     if "claimer" in removed - added:
         yield "Without the claimer, they need ETH to deposit and to get a withdrawal."
@@ -166,14 +169,14 @@ def _effects(proposal: Proposal, change: Change) -> Iterator[str]:
 
 
 def tasks_of(proposal: Proposal) -> dict[str, str]:
-    """Return what only people can do, by the names that `launch --done` takes."""
+    """Return what only people can do, by the names that `apply --done` takes."""
     assert proposal.change is not None
     change, tasks = proposal.change, {}
     exposed = {*map(program_in, change.exposed_parts)}
     who = " and ".join(change.leavers) or "the former holder"
     if change.renews:
         tasks["bucket"] = (
-            "Give `launch` a NEW key of the bucket. Afterwards revoke the servers' old key at the "
+            "Give `apply` a NEW key of the bucket. Afterwards revoke the servers' old key at the "
             f"storage provider, and any key that {who} has."
         )
     if change.leavers or change.exposed:
@@ -186,10 +189,15 @@ def tasks_of(proposal: Proposal) -> dict[str, str]:
     if staying := [one for one in change.exposed if one in change.hosts]:
         tasks["server"] = (
             f"On {', '.join(staying)}, replace the keys of the chain providers and of the markets' "
-            "sources. If a back door is possible, install the server anew, with `launch --replace`."
+            "sources. If a back door is possible, install the server anew, with `apply --replace`."
         )
     if "prometheus" in exposed and proposal.file.receivers:
         tasks["alerts"] = "Replace the webhooks and keys that [alerts] names."
+    if proposal.file.webhooks and WEBHOOKS.name in exposed | _programs(change.added):
+        tasks["webhooks"] = (
+            "Give each receiver of webhooks its new secret. Afterwards, `quorumbook webhooks "
+            f"secret NAME` prints it on {proposal.file.hosts.recorder}."
+        )
     if "caddy" in exposed:
         tasks["site"] = "Revoke the site's TLS certificate, and get one with a new key."
     if change.renews and proposal.file.hosts.database_url:

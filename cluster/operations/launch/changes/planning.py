@@ -1,8 +1,6 @@
 """Computes the plan that takes an exchange from its public file to a new one, or refuses it."""
 
 from collections.abc import Collection, Mapping
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Final
 
 from msgspec import to_builtins
@@ -16,7 +14,6 @@ from quorumbook.cluster.operations.deploy.programs import (
     SIGNER,
     WEB,
 )
-from quorumbook.cluster.operations.deploy.settings_text import dotted
 from quorumbook.cluster.operations.launch.changes import people
 from quorumbook.cluster.operations.launch.changes.holders import holders_in, known_to
 from quorumbook.cluster.operations.launch.changes.keys import plan_keys
@@ -24,14 +21,15 @@ from quorumbook.cluster.operations.launch.changes.stores import key_of, old_stor
 from quorumbook.cluster.operations.launch.changes.wishes import PAGE, Wishes
 from quorumbook.cluster.operations.launch.messages import Proposal
 from quorumbook.cluster.operations.launch.safes import Safe
-from quorumbook.cluster.operations.launch.settings import Needs, needs_of
+from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
-from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.change_plans import Change, OldBackups, program_in
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, located
 from quorumbook.cluster.operations.public_file.file_checks import errors_of
+from quorumbook.cluster.runtime.local.settings_files import dotted
 
-CHANGEABLE: Final = ("url", "markets", "operators", "administrators", "hosts")
+CHANGEABLE: Final = ("url", "markets", "operators", "administrators", "hosts", "webhooks")
 """The keys and tables of the public file that a change may touch."""
 _OF_A_NODE: Final = frozenset(kind.name for kind in (NODE, SIGNER, SETTLER, BACKUP))
 _Parts = dict[str, list[str]]
@@ -60,8 +58,7 @@ class _Planning:
         self._earlier = earlier = before.proposal.change if wishes.resumes else None
         self._old, self._new = old.file, proposal.file
         self._check_file()
-        with TemporaryDirectory() as scratch:
-            self._had, self._has = (needs_of(p, Path(scratch)) for p in (before.proposal, proposal))
+        self._had, self._has = needs_of(before.proposal), needs_of(proposal)
         self._people = found = people.people_between(self._old, self._new)
         self._exposed = {*wishes.exposed, *found.exposed, *(earlier.exposed if earlier else ())}
         holders = holders_in(before)
@@ -88,8 +85,11 @@ class _Planning:
         if fixed:
             raise RefusedError(
                 f"a running exchange cannot change {', '.join(fixed)} this way. It changes only "
-                "`url`, `markets`, [operators], [administrators] and the servers under [hosts]"
+                "`url`, `markets`, [operators], [administrators], [webhooks] and the servers under "
+                "[hosts]"
             )
+        if new.is_on_one_server and not old.is_on_one_server:
+            raise RefusedError("only a restore moves an exchange from several servers to one")
         if mistakes := list(set(errors_of(new)) - set(errors_of(old))):
             raise RefusedError(". ".join(located(self._proposal.text, "the new file", mistakes)))
 
@@ -106,7 +106,7 @@ class _Planning:
         if proposal.secrets_from_safe and not old_backups:
             self._require_no_shared_secret()
         may_rotate = wishes.rotates or bool(self._empty & {*self._new.hosts.nodes})
-        may_rotate |= bool(earlier and earlier.may_rotate)
+        may_rotate = (may_rotate or bool(earlier and earlier.may_rotate)) and self._new.has_vault
         hosts = self._affected({one.giver for one in keys.handed.values()}, keys.saved)
         hosts |= {*self._has} if old_backups else {*self._new.hosts.nodes * may_rotate}
         old_databases, databases = ({*one.hosts.databases} for one in (self._old, self._new))
@@ -155,6 +155,8 @@ class _Planning:
         if proposal.first_operator in self._newcomers:
             raise RefusedError("a new operator cannot lead the change that adds that operator")
         is_checked = old.operators != new.operators or self._wishes.old_node is not None
+        if not new.has_vault:  # It has no signers' keys.
+            return
         people.require_administrators(old, new, of_all_nodes=is_checked)
         replaced_before = self._unfinished_servers()
         if kept := sorted(self._exposed & {*new.hosts.nodes} - self._empty - replaced_before):
@@ -169,7 +171,7 @@ class _Planning:
         for host in new.nodes:
             if host in self._had and host not in old.nodes:
                 raise RefusedError(f"a node needs an empty server, and {host} has other programs")
-            for part in self._added.get(host, ()):
+            for part in self._added.get(host, ()) if self._new.has_vault else ():
                 if program_in(part) not in _OF_A_NODE and part not in beside_nodes:
                     raise RefusedError(
                         f"{part} must not run beside a node's signer: use another server"
@@ -183,7 +185,9 @@ class _Planning:
                 f"as a standby, promote it, and then remove the old one: see {PAGE}"
             )
         if self._new.parlays and not any(one.runs(MAKER.name) for one in self._has.values()):
-            raise RefusedError("the maker is the house of [parlays]: first end them with `apply`")
+            raise RefusedError(
+                "the maker is the house of [parlays]: first apply the file without them"
+            )
 
     def _old_backups(self) -> OldBackups | None:
         if self._earlier and self._earlier.old_backups:
@@ -203,12 +207,12 @@ class _Planning:
             needed = ""
             for host in sorted(self._has.keys() - {self._proposal.replaced} - moved_by_hand):
                 had = self._had[host].passwords if host in self._had else []
-                if {*self._has[host].passwords} - {*had} - OPTIONAL_ROLES:
+                if self._has[host].required_passwords - {*had}:
                     needed = f"{host} needs a password of the database"
         if needed:
             raise RefusedError(
                 f"{needed}. Only the operator who has made the shared secrets has that, and must "
-                "lead. Otherwise replace them all, with --change --new-secrets"
+                "lead. Otherwise replace them all, with --new-secrets"
             )
 
     def _affected(self, givers: Collection[str], saved: Collection[str]) -> set[str]:
@@ -217,7 +221,7 @@ class _Planning:
         if self._earlier or (old.operators, old.url) != (new.operators, new.url):
             return {*has, *self._leaving}
         found = {*self._empty, *self._leaving, *givers}
-        found |= {host for host in has.keys() - found if _differ(self._had[host], has[host])}
+        found |= {host for host in has.keys() - found if self._had[host] != has[host]}
         if {*old.hosts.databases} != {*new.hosts.databases}:
             found.update(new.hosts.databases)
         moved = {
@@ -228,10 +232,6 @@ class _Planning:
                 host for host in has if has[host].runs(WEB.name) or has[host].runs(PAYER.name)
             }
         return found
-
-
-def _differ(old: Needs, new: Needs) -> bool:
-    return (old.settings, old.parts) != (new.settings, new.parts)
 
 
 def _more(some: Mapping[str, Needs], others: Mapping[str, Needs]) -> _Parts:

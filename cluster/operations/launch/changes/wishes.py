@@ -4,11 +4,11 @@ from typing import Final, NamedTuple
 
 from quorumbook.cluster.operations.public_file.change_plans import Change, Node
 
-PAGE: Final = "docs/exchange/changing-servers.md"
+PAGE: Final = "docs/operate/apply.md"
 MISSED: Final = f"If the exchange was changed while you were away, first catch up: see {PAGE}"
 CATCH_UP: Final = (
     "To catch up, run `quorumbook approve` with a fresh invitation. Whoever has led last gets one "
-    f"from `quorumbook launch FILE --change`, with the file unchanged: see {PAGE}"
+    f"from `quorumbook apply FILE`, with the file unchanged: see {PAGE}"
 )
 
 

@@ -26,6 +26,8 @@ from quorumbook.cluster.operations.machines.database_roles import (
     GRANTS,
     GROUP,
     OWNERS,
+    PEOPLE,
+    ROLES,
     role_name,
     script_without_superuser,
 )
@@ -168,9 +170,18 @@ def _granting(database: Database) -> Iterator[None]:
         yield
     finally:
         with database.transaction() as transaction:
+            _add_missing_roles(transaction)
             _write_function(transaction)
             for statement in _missing_grants(transaction):
                 transaction.execute(statement)
+
+
+def _add_missing_roles(transaction: Transaction) -> None:
+    """Create the roles that the release of the launch did not have, so that they can get grants."""
+    known = {name for (name,) in transaction.rows("SELECT rolname::text FROM pg_roles")}
+    if {*map(role_name, (*ROLES, *PEOPLE))} - known:
+        ((owner,),) = transaction.rows("SELECT current_user::text")
+        transaction.execute(script_without_superuser(owner, None))
 
 
 def _write_function(transaction: Transaction) -> None:

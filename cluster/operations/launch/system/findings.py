@@ -118,7 +118,7 @@ def _of_database(machine: Machine, file: ExchangeFile) -> Iterator[Finding]:
             yield Finding("database roles", "ok", "are those of this release")
         if roles.has_old_indexes(server):
             found = "were built with another C library, and may miss rows"
-            advice = "build them again: see docs/exchange/operating-system.md"
+            advice = "build them again: see docs/operate/servers.md"
             yield Finding("database indexes", "error", found, advice)
 
 

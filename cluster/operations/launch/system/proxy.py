@@ -11,9 +11,9 @@ from cryptography import x509
 
 from quorumbook.cluster.operations.launch.machine import Machine
 from quorumbook.cluster.operations.launch.system.settings import CADDY, CADDYFILE, readable_by
-from quorumbook.cluster.operations.machines.placement import is_address
 from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.public_file.placement import is_address
 from quorumbook.cluster.operations.releases.services import systemctl
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 

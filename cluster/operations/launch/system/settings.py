@@ -6,18 +6,17 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.operations.deploy.programs import WEB
 from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.operations.launch.system.alert_rules import updated_rules
 from quorumbook.cluster.operations.machines import server_settings
-from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB
 from quorumbook.cluster.operations.machines.local_server import LocalServer
+from quorumbook.cluster.operations.machines.plan import proxy_files
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.operations.releases.services import has_systemd, program_of, systemctl
+from quorumbook.cluster.operations.public_file.placement import PROMETHEUS_PORT
+from quorumbook.cluster.operations.releases.services import has_systemd, systemctl
 from quorumbook.cluster.releases.installing import Releases
+from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.services.markets.resolvers.user_agent import SITE_VARIABLE
-from quorumbook.config import Endpoint
 from quorumbook.config.durable_files import write_whole
 
 CADDY: Final = "caddy"
@@ -25,17 +24,16 @@ PROMETHEUS: Final = "prometheus"
 CADDYFILE: Final = "etc/caddy/Caddyfile"
 GENERATED_CADDYFILE: Final = f"{CADDYFILE}.quorumbook"
 """The release's version. If the Caddyfile differs from it, somebody has edited that."""
-_JOBS: Final = "etc/prometheus/prometheus.yml"
+JOBS_FILE: Final = "etc/prometheus/prometheus.yml"
 _RULES: Final = "etc/prometheus/alerts.yml"
 _UNITS: Final = "etc/systemd/system"
 _SYSTEMD: Final = "systemd"
 _POSTGRESQL: Final = "postgresql"
 _AS_PACKAGED: Final = {
     CADDYFILE: re.compile(r":80 \{ root \* /usr/share/caddy file_server \}"),
-    _JOBS: re.compile(r"(?!.*(quorumbook|alerts\.yml)).*"),
+    JOBS_FILE: re.compile(r"(?!.*(quorumbook|alerts\.yml)).*"),
 }
 """Debian's packages may put their own versions back. These match them, without comments."""
-_FIRST_JOB: Final = re.compile(r"(?m)^scrape_configs:\n(?=( *(#.*)?\n)*  - )")
 _ALONE: Final = 'ARGS="--cluster.listen-address= --web.listen-address=127.0.0.1:9093"'
 """By default, Alertmanager needs a private address to start, and lets anybody silence alerts."""
 _PROGRAMS_RULE: Final = "hostssl quorumbook quorumbook,+quorumbook_programs all scram-sha-256\n"
@@ -111,32 +109,19 @@ def _shipped(name: str) -> str:
     return (files("quorumbook.config") / "deployment" / f"{name}.conf").read_text()
 
 
-def _of_programs(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
-    """Give the programs that read sources the contact that 0.7.0 did not set."""
-    for unit in machine.units:
-        kind, path = program_of(unit)[0], machine.settings / _variables_of(unit)
-        reads_sources = kind is not None and "{markets}" in kind.command
-        if reads_sources and (text := _text(path)) and SITE_VARIABLE not in text:
-            yield Setting(path, f"{text.rstrip()}\n{SITE_VARIABLE}={file.url}\n", unit, 0o600)
-
-
-def _variables_of(unit: str) -> str:
-    return f"{unit.removeprefix('quorumbook-').replace('@', '-')}.env"
-
-
 def _of_the_proxy(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
     path, last = machine.root / CADDYFILE, machine.root / GENERATED_CADDYFILE
     if machine.host != file.hosts.proxy or not path.parent.exists():
         return
     own, certificate = _surviving(machine, CADDYFILE), server_settings.CERTIFICATE
     has_certificate = certificate in own if own else (machine.root / certificate[1:]).exists()
-    numbered = enumerate(file.hosts.web, 1)
-    ends = [Endpoint(host, WEB.port_of(file.base_port, number)) for number, host in numbered]
-    generated = server_settings.proxy_settings(file.url, ends, has_certificate=has_certificate)
-    is_edited = own not in {"", _text(last)}
-    wanted = server_settings.with_log_filter(own) if is_edited else generated
+    generated = proxy_files(file, has_certificate=has_certificate)
+    wanted, addresses = generated[path.name], generated[server_settings.WEB_PROCESSES]
+    if own not in {"", _text(last)}:
+        wanted = server_settings.upgraded_caddyfile(own, addresses)
+    yield Setting(path.with_name(server_settings.WEB_PROCESSES), addresses, CADDY)
     yield Setting(path, wanted, CADDY, *readable_by(machine, CADDY))
-    yield Setting(last, generated)
+    yield Setting(last, generated[path.name])
 
 
 def readable_by(machine: Machine, name: str) -> tuple[int, tuple[int, int] | None]:
@@ -147,28 +132,27 @@ def readable_by(machine: Machine, name: str) -> tuple[int, tuple[int, int] | Non
 
 
 def _of_prometheus(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
-    path = machine.root / _JOBS
+    path = machine.root / JOBS_FILE
     if machine.host != file.hosts.prometheus or not path.parent.exists():
         return
-    yield from alertmanager_options(machine)
-    if not (text := _surviving(machine, _JOBS)):
+    yield from server_options(machine)
+    if not (text := _surviving(machine, JOBS_FILE)):
         raise DeploymentError(
             f"{path} is not the exchange's. If a package has replaced it, copy {path}.dpkg-old back"
         )
     if "quorumbook-alertmanager" not in text:
-        text, count = _FIRST_JOB.subn(lambda found: found[0] + ALERTMANAGER_JOB, text)
-        if not count:
-            raise DeploymentError(
-                f"{path} was edited: add the job quorumbook-alertmanager with 127.0.0.1:9093"
-            )
+        raise DeploymentError(f"in {path}, add the job quorumbook-alertmanager with 127.0.0.1:9093")
     yield Setting(path, text, PROMETHEUS, *readable_by(machine, PROMETHEUS))
 
 
-def alertmanager_options(machine: Machine) -> Iterator[Setting]:
-    """Yield Alertmanager's options, if it is installed. An administrator's own ones stay."""
-    path = machine.root / "etc/default" / ALERTMANAGER
-    if text := _text(path):
-        yield Setting(path, re.sub(r'(?m)^ARGS=""$', _ALONE, text), ALERTMANAGER)
+def server_options(machine: Machine) -> Iterator[Setting]:
+    """Yield the options of Alertmanager and Prometheus. An administrator's own ones stay."""
+    options = {ALERTMANAGER: _ALONE}
+    if machine.host == LOCAL_HOST:  # By default, it would answer at a public address too.
+        options[PROMETHEUS] = f'ARGS="--web.listen-address={LOCAL_HOST}:{PROMETHEUS_PORT}"'
+    for name, line in options.items():
+        if text := _text(path := machine.root / "etc/default" / name):
+            yield Setting(path, re.sub(r'(?m)^ARGS=""$', line, text), name)
 
 
 def _of_the_rules(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
@@ -196,7 +180,6 @@ def _of_postgresql(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
 
 PARTS: Final[dict[str, Part]] = {
     "system": _of_the_system,
-    "variables": _of_programs,
     "proxy": _of_the_proxy,
     "prometheus": _of_prometheus,
     "rules": _of_the_rules,

@@ -13,10 +13,10 @@ from quorumbook.cluster.operations.launch.system.settings import (
     PROMETHEUS,
     has_postgresql,
 )
-from quorumbook.cluster.operations.machines.placement import DATABASE_PORT, PROMETHEUS_PORT
 from quorumbook.cluster.operations.machines.server_settings import ALERTMANAGER_PORT
 from quorumbook.cluster.operations.machines.units import REPORTER, unit_name
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.operations.public_file.placement import DATABASE_PORT, PROMETHEUS_PORT
 from quorumbook.cluster.operations.releases.services import (
     NOT_READY,
     Services,

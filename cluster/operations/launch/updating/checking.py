@@ -57,6 +57,11 @@ def known_operators(
         return operators & set(own_files(machine).file.operators.values())
     if (machine.data / f"node-{min(numbers)}/genesis.bin").read_bytes() != proposal.genesis:
         raise FixedTextError("this machine's node belongs to another exchange")
+    # No file of this machine names the kind, and play money would need only one signature.
+    if not proposal.file.has_vault and not safe:
+        raise FixedTextError(
+            "this invitation is for play money: give --safe the former node's file"
+        )
     if safe:
         return operators & set(safe.file.operators.values())
     if key := quorum.servers_key(machine.data):
@@ -72,8 +77,6 @@ def known_operators(
 
 
 def _require_same_exchange(machine: Machine, proposed: Agreement) -> None:
-    if not machine.reported.exists():
-        raise FixedTextError("run `quorumbook machine setup` first")
     own, proposal = own_files(machine), proposed.proposal
     before, file = own.agreement, proposal.file
     fixed = (own.file.base_port, own.file.vault.chain_id, before.proposal.restore_number)

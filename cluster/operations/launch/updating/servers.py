@@ -1,7 +1,5 @@
 """Tells Caddy and Prometheus on a running server of the new hosts. Local edits stay."""
 
-import json
-import re
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -10,30 +8,28 @@ from typing import Final
 from quorumbook.cluster.operations.deploy.programs import WEB
 from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, Machine
 from quorumbook.cluster.operations.launch.people import Person
-from quorumbook.cluster.operations.launch.settings import Needs
 from quorumbook.cluster.operations.launch.system import settings as system
 from quorumbook.cluster.operations.launch.system.settings import (
     CADDY,
     CADDYFILE,
+    JOBS_FILE,
     PROMETHEUS,
     Setting,
 )
-from quorumbook.cluster.operations.launch.system.units import POSTGRESQL
+from quorumbook.cluster.operations.launch.system.units import POSTGRESQL, has_edited_proxy
 from quorumbook.cluster.operations.launch.upkeep import configuring
-from quorumbook.cluster.operations.machines.generated import job_entry
-from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
-from quorumbook.cluster.operations.machines.units import REPORTER
+from quorumbook.cluster.operations.machines.plan import Needs
+from quorumbook.cluster.operations.machines.server_settings import (
+    CERTIFICATE,
+    TARGETS,
+    WEB_PROCESSES,
+    is_edited_prometheus,
+    prometheus_files,
+)
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.operations.releases.services import has_systemd, why_unready
 from quorumbook.config import Endpoint
 
-_JOB: Final = re.compile(
-    r"  - job_name: (\S+)\n    static_configs:\n"
-    r'      - targets: (\[(?:"[^"\\\n]*"(?:, (?="))?)*\])\n'
-)
-_JOBS: Final = "scrape_configs:\n"
-_JOBS_FILE: Final = "prometheus/prometheus.yml"
-_PROXY_FILE: Final = "caddy/Caddyfile"
 _WEB_SECONDS_MAX: Final = 120
 
 
@@ -63,63 +59,50 @@ class Servers:
     person: Person
     old: Needs
     new: Needs
-    old_file: ExchangeFile
     certificate: bytes
 
     def write(self, file: ExchangeFile) -> None:
         """Write the settings for the server's new public file, and let their readers see them."""
         machine = self.machine
-        for part in (self._of_the_proxy, self._of_prometheus, *system.PARTS.values()):
+        for part in (self._certificate, self._of_prometheus, *system.PARTS.values()):
             system.install(machine, file, part)
+        self._warn_of_edited_proxy()
         configuring.write_alert_settings(machine, file)
         system.restart_readers(machine)
         system.keep_copies(machine)
 
-    def _of_the_proxy(self, machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
-        """Yield an edited Caddyfile with the new addresses. `system` writes an unedited one."""
+    def _certificate(self, machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
         del file
-        path, rights = machine.root / CADDYFILE, system.readable_by(machine, CADDY)
-        if _PROXY_FILE not in self.new.settings or not path.parent.exists():
+        path, rights = machine.root / CERTIFICATE[1:], system.readable_by(machine, CADDY)
+        if self.new.proxy and self.certificate and path.parent.exists():
+            yield Setting(path, self.certificate.decode(), CADDY, *rights)
+
+    def _warn_of_edited_proxy(self) -> None:
+        """Say so if the change cannot reach an edited Caddyfile."""
+        path, old, new = self.machine.root / CADDYFILE, self.old.proxy, self.new.proxy
+        if not (old and new and has_edited_proxy(self.machine)):
             return
-        if self.certificate:
-            yield Setting(machine.root / CERTIFICATE[1:], self.certificate.decode(), CADDY, *rights)
-        old, new = (one.settings.get(_PROXY_FILE, "").splitlines() for one in (self.old, self.new))
-        if old and path.exists():
-            text = path.read_text()
-            for before, after in zip(old, new, strict=True):
-                text = text.replace(f"{before}\n", f"{after}\n")
-                if before != after and after not in text:
-                    self.person.warn(
-                        f"{path} was edited: make the change that {path}.quorumbook has"
-                    )
-            yield Setting(path, text, CADDY, *rights)
+        imported = {WEB_PROCESSES} if WEB_PROCESSES in path.read_text() else set()
+        if any(old[name] != new[name] for name in new.keys() - imported):
+            self.person.warn(
+                f"{path} was edited, and does not follow this change. Give it the site's address "
+                f"and the line `import {WEB_PROCESSES}` as in {path}.quorumbook, and reload Caddy"
+            )
 
     def _of_prometheus(self, machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
-        """Yield the list of targets, with the new programs and servers and without the old ones."""
-        path = machine.root / "etc" / _JOBS_FILE
-        if _JOBS_FILE not in self.new.settings or not path.exists():
+        """Yield the list of targets, and the settings that read it, unless those were edited."""
+        del file
+        path, old, new = machine.root / JOBS_FILE, self.old.jobs, self.new.jobs
+        if not new or not path.exists():
             return
-        had_it = _JOBS_FILE in self.old.settings
-        text = path.read_text() if had_it else self.new.settings[_JOBS_FILE]
-        old, new = _targets(self.old, self.old_file), _targets(self.new, file)
-        own = {found[1]: found for found in _JOB.finditer(text)}
-        for job in old | new:
-            wanted = new.get(job, [])
-            missing = [one for one in wanted if f'"{one}"' not in text]
-            ended = [one for one in old.get(job, []) if one not in wanted and f'"{one}"' in text]
-            if not missing and not ended:
-                continue
-            if job in own:
-                targets = [one for one in json.loads(own[job][2]) if one not in ended] + missing
-                text = text.replace(own[job][0], job_entry(job, targets) * bool(targets))
-            elif own and _JOBS in text and not re.search(rf"{job}(?![\w-])", text):
-                text = text.replace(_JOBS, _JOBS + job_entry(job, missing), 1)
-            else:
-                self.person.warn(f"{path} was edited: give the job {job} {', '.join(wanted)}")
-        yield Setting(path, text, PROMETHEUS, *system.readable_by(machine, PROMETHEUS))
-
-
-def _targets(needs: Needs, file: ExchangeFile) -> dict[str, list[str]]:
-    text, port = needs.settings.get(_JOBS_FILE, ""), REPORTER.port_of(file.base_port)
-    jobs = {job: json.loads(targets) for job, targets in _JOB.findall(text)}
-    return jobs | {REPORTER.job: [str(Endpoint(host, port)) for host in file.hosts.all]}
+        generated, own = prometheus_files(new), path.read_text()
+        yield Setting(path.with_name(TARGETS), generated[TARGETS], PROMETHEUS)
+        if not old or not is_edited_prometheus(own, old):
+            rights = system.readable_by(machine, PROMETHEUS)
+            yield Setting(path, generated[path.name], PROMETHEUS, *rights)
+        elif f"[{TARGETS}]" not in own:
+            self.person.warn(
+                f"{path} was edited, and does not follow changes. Replace the exchange's jobs "
+                "there, except quorumbook-alertmanager, by the job quorumbook with "
+                f"`file_sd_configs: [{{files: [{TARGETS}]}}]`, and restart Prometheus"
+            )

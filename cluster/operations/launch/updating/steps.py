@@ -5,44 +5,32 @@
 3. When the operators have voted, it writes its new settings, and restarts what has changed.
 """
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from functools import cached_property
-from pathlib import Path
 
 from msgspec import structs
 
+from quorumbook.cluster.operations.deploy.programs import OF_MARKETS, Key
 from quorumbook.cluster.operations.launch import kept_secrets, machine_keys, messages
 from quorumbook.cluster.operations.launch.changes import keys as changed_keys
 from quorumbook.cluster.operations.launch.changes import rotating
-from quorumbook.cluster.operations.launch.changes.additions import MARKET_PROGRAMS
 from quorumbook.cluster.operations.launch.machine import ALERTMANAGER
 from quorumbook.cluster.operations.launch.messages import Agreement, Answer, Letter, Secrets, Stage
-from quorumbook.cluster.operations.launch.providers import checked_providers
 from quorumbook.cluster.operations.launch.safes import Safe
 from quorumbook.cluster.operations.launch.screen import own_errors
+from quorumbook.cluster.operations.launch.server_files import Local, path_of, read_keys
 from quorumbook.cluster.operations.launch.server_steps import Joining, Options, Progress
-from quorumbook.cluster.operations.launch.settings import (
-    NO_NEEDS,
-    NO_PROVIDER,
-    Local,
-    Needs,
-    needs_of,
-    scratch_in,
-    write_folders,
-)
+from quorumbook.cluster.operations.launch.settings import needs_of, require_approved
 from quorumbook.cluster.operations.launch.system.settings import CADDY, PROMETHEUS
 from quorumbook.cluster.operations.launch.updating import checking
 from quorumbook.cluster.operations.launch.updating.database import DatabaseChange
-from quorumbook.cluster.operations.launch.updating.own_files import key_files, path_of, read_keys
 from quorumbook.cluster.operations.launch.updating.switching import Switch
 from quorumbook.cluster.operations.launch.updating.trust import NewTrust
 from quorumbook.cluster.operations.launch.upkeep.syncing import take_settings
 from quorumbook.cluster.operations.launch.waiting import FixedTextError, Waits
-from quorumbook.cluster.operations.machines.database_roles import OPTIONAL_ROLES
-from quorumbook.cluster.operations.machines.own_keys import OwnKey, public_part
+from quorumbook.cluster.operations.machines.own_keys import public_part
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.machines.server_settings import CERTIFICATE
-from quorumbook.cluster.operations.public_file.change_plans import Change, program_in
+from quorumbook.cluster.operations.public_file.change_plans import Change
 from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.services.backups import backup_key
 
@@ -62,7 +50,7 @@ class Updating(Joining):
         return self._needs_in(self._progress.before, self._progress.old_host)
 
     def _needs_in(self, agreement: Agreement | None, host: str) -> Needs:
-        return needs_of(agreement.proposal, self._folder)[host] if agreement else NO_NEEDS
+        return needs_of(agreement.proposal, agreement.vault)[host] if agreement else Needs()
 
     @property
     def _database_change(self) -> DatabaseChange:
@@ -94,23 +82,23 @@ class Updating(Joining):
         moved = [
             key
             for needs in self._all_needs.values()
-            for key in key_files(needs)
+            for key in needs.key_files
             if (one := self._change.handed.get(key.name)) and one.public
         ]
         names = {one.name for one in (old if old.parts else self._needs).keys}
         # A web process that gets another number may have its keys in the new folder already.
-        places = [*key_files(old), *(one for one in key_files(self._needs) if one.name in names)]
+        places = [*old.key_files, *(one for one in self._needs.key_files if one.name in names)]
         found = read_keys(self._machine, places)
         left = read_keys(self._machine, moved)
         return {one.name: left[one.name] for one in moved if self._is_handed(one, left)} | found
 
-    def _is_handed(self, key: OwnKey, keys: dict[str, bytes]) -> bool:
+    def _is_handed(self, key: Key, keys: dict[str, bytes]) -> bool:
         handover, secret = self._change.handed[key.name], keys.get(key.name)
         return secret is not None and public_part(key.kind, secret) == handover.public
 
     def _require_free_places(self, old: Needs, own: dict[str, bytes]) -> None:
-        used = {one.file for one in key_files(old)}
-        for key in key_files(self._needs):
+        used = {one.file for one in old.key_files}
+        for key in self._needs.key_files:
             file = path_of(self._machine, key)
             if key.file not in used and key.name not in own and file.exists():
                 raise FixedTextError(
@@ -146,23 +134,21 @@ class Updating(Joining):
             if new.runs("backup") and not (machine.data / backup_key.FILE).exists():
                 raise FixedTextError(
                     "this machine needs the backup key. The operator who has made the shared "
-                    "secrets must lead, or the leader adds --change --new-secrets"
+                    "secrets must lead, or the leader adds --new-secrets"
                 )
-        changed = {name for name, text in new.settings.items() if text != old.settings.get(name)}
-        has_markets = any(name.startswith("markets/") for name in changed)
-        if has_markets or MARKET_PROGRAMS.intersection(map(program_in, added)):
-            with self._screen.failing_as("the markets' sources lack a variable or a package here"):
-                self._check_sources()
-        has_chain = any(NO_PROVIDER in new.settings[one] for one in changed - old.settings.keys())
+        reads_anew = new.markets != old.markets or any(
+            process.kind in OF_MARKETS and process not in old.processes for process in new.processes
+        )
+        secrets = self._sources() if new.markets and reads_anew else {}
         with own_errors():
-            providers = checked_providers(file, person) if has_chain else ()
+            secrets |= self._own_secrets(old)
             if sends_alerts:
                 kept = kept_secrets.read_kept(machine)
                 kept = kept_secrets.with_alert_secrets(kept, file.receivers, person)
                 kept_secrets.write_kept(machine, kept)
             if new.parts:
                 person.passphrase()
-        return Local(providers, options.certificate)
+        return Local(secrets, options.certificate)
 
     def _check_certificate(self) -> None:
         has_own = (self._machine.root / CERTIFICATE[1:]).exists()
@@ -180,16 +166,18 @@ class Updating(Joining):
             for role, one in (sent.passwords | own).items()
             if role in self._needs.passwords
         }
-        needed = {*self._needs.passwords} - {*self._old.passwords * (not self._change.renews)}
-        if missing := sorted(needed - OPTIONAL_ROLES - found.keys()):
+        had = set() if self._change.renews else self._old.required_passwords
+        if missing := sorted(self._needs.required_passwords - had - found.keys()):
             raise FixedTextError(
                 f"this machine needs the database's passwords of {', '.join(missing)}. The "
-                "operator who has made the shared secrets has them, and must lead"
+                "operator who has made the shared secrets has them, and must lead. If the exchange "
+                "is older than that program, the leader adds --new-secrets"
             )
         return found
 
     def _secrets_in(self, letter: Letter) -> Secrets:
         sent = messages.unseal(letter.secrets, Secrets, self._key)
+        require_approved(self._proposal, sent)
         return structs.replace(sent, passwords=self._passwords(sent))
 
     def _install(self, compared: Agreement) -> Waits[None]:
@@ -207,7 +195,7 @@ class Updating(Joining):
         progress.keys = {name: one for name, one in keys.items() if one != own.get(name)}
         with locked(machine.progress):
             if change.renews and self._needs.parts:
-                self._check_secrets(agreement, secrets)
+                self._check_secrets(secrets)
                 if progress.before and self._proposal.applied:
                     # Its signers may be about to leave, and then no sync could verify it.
                     take_settings(machine, self._person, self._proposal.applied)
@@ -218,18 +206,9 @@ class Updating(Joining):
         rotation = yield from self._sign_rotation(letter, keys)
         yield from self._answer(stage=Stage.INSTALLED, rotation=rotation)
 
-    @contextmanager
-    def _folder_for(self, agreement: Agreement, secrets: Secrets) -> Iterator[Path]:
-        """Yield the folder that an empty server would get. Secrets that were not approved fail."""
-        with scratch_in(self._folder) as scratch:
-            folders = write_folders(scratch, agreement, secrets, self._local)
-            yield folders.folder(self._host)
-
-    def _check_secrets(self, agreement: Agreement, secrets: Secrets) -> None:
+    def _check_secrets(self, secrets: Secrets) -> None:
         """Refuse before the switch what the last step could not use."""
-        with self._folder_for(agreement, secrets):
-            has_backups = "env/backup.env" in self._needs.settings
-        if has_backups and not secrets.backup_key:
+        if self._needs.has_bucket and not secrets.backup_key:
             raise FixedTextError("the letter lacks the backup key")
         own = self._machine.variables("backup.env").get("AWS_ACCESS_KEY_ID")
         if own and own == secrets.bucket.get("AWS_ACCESS_KEY_ID"):
@@ -254,7 +233,7 @@ class Updating(Joining):
             progress.before,
             agreement,
             self._old,
-            self._needs,
+            needs_of(self._proposal, agreement.vault).get(self._host, Needs()),
         )
         switch.start_new_node()
         letter = yield from guest.letter("all servers to get ready", lambda one: one.are_installed)
@@ -276,8 +255,7 @@ class Updating(Joining):
         with locked(self._machine.progress):
             if renews:
                 trust.drop()
-            with self._folder_for(agreement, secrets) as folder:
-                switch.write(folder, keys, secrets, self._local.certificate)
+            switch.write(keys, secrets, self._local)
             if progress.rotation:  # A new settler must expect it too.
                 rotating.announce(self._machine, rotating.message_of(agreement, progress.rotation))
             machine_keys.write_machine_safe(self._machine, self._person)

@@ -7,19 +7,32 @@ from pathlib import Path
 
 from msgspec import structs
 
-from quorumbook.cluster.operations.deploy.programs import BACKUP, NODE, SETTLER, WEB
+from quorumbook.cluster.operations.deploy.programs import (
+    BACKUP,
+    BACKUP_TRIAL,
+    MAKER,
+    NODE,
+    OF_MARKETS,
+    PAYER,
+    PROGRAMS,
+    SETTLER,
+    SIGNER,
+    WEB,
+    WEBHOOKS,
+)
 from quorumbook.cluster.operations.launch import kept_secrets
 from quorumbook.cluster.operations.launch.databases.logins import renew_logins
 from quorumbook.cluster.operations.launch.machine import HOST, Machine
-from quorumbook.cluster.operations.launch.machine_keys import PROGRAMS_WALLETS
+from quorumbook.cluster.operations.launch.machine_keys import (
+    PROGRAMS_WALLETS,
+    require_no_other_signer,
+)
 from quorumbook.cluster.operations.launch.messages import Agreement, Secrets, encode
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.safes import AGREEMENT, PUBLIC_FILE
-from quorumbook.cluster.operations.launch.settings import Needs
+from quorumbook.cluster.operations.launch.server_files import Local, ServerFiles
 from quorumbook.cluster.operations.launch.system.settings import CADDY
 from quorumbook.cluster.operations.launch.updating.database import DatabaseChange
-from quorumbook.cluster.operations.launch.updating.own_files import units_in
-from quorumbook.cluster.operations.launch.updating.programs import Programs
 from quorumbook.cluster.operations.launch.updating.servers import (
     Servers,
     await_web_processes,
@@ -27,6 +40,7 @@ from quorumbook.cluster.operations.launch.updating.servers import (
 )
 from quorumbook.cluster.operations.launch.upkeep import configuring
 from quorumbook.cluster.operations.launch.upkeep.syncing import restart_in_turn
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.machines.units import DUMP, REPORTER, WATCH, unit_name
 from quorumbook.cluster.operations.public_file.change_plans import Change
 from quorumbook.cluster.operations.public_file.exchange_file import (
@@ -39,6 +53,7 @@ from quorumbook.cluster.operations.releases import quorum
 from quorumbook.cluster.operations.releases.services import numbers_of, program_of
 from quorumbook.cluster.runtime.local import spare_certificates
 from quorumbook.cluster.runtime.local.secret_files import replace
+from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config.durable_files import write_whole
 from quorumbook.config.text_files import read_text
 
@@ -70,21 +85,17 @@ class Switch:
         return self.agreement.proposal.change
 
     @property
-    def _programs(self) -> Programs:
-        return Programs(self.machine, self.person, self.before, self.agreement, self.old, self.new)
-
-    @property
     def _database(self) -> DatabaseChange:
         return DatabaseChange(self.machine, self.host, self._old_file.hosts, self._file.hosts)
 
     def _all_units(self, needs: Needs, file: ExchangeFile) -> list[str]:
         upkeep = configuring.upkeep_units(self.machine, file) if needs.parts else []
-        return [*debians_units(needs, self._file), *units_in(needs), *upkeep]
+        return [*debians_units(needs, self._file), *needs.units, *upkeep]
 
     def start_new_node(self) -> None:
         """Start a node that an interrupted change has installed."""
         is_new = self._change.resumes and self.host in self._change.new_servers
-        if is_new and (numbers := numbers_of(NODE, units_in(self.new))):
+        if is_new and (numbers := numbers_of(NODE, self.new.units)):
             self.machine.start([unit_name(NODE, number) for number in numbers])
 
     def stop_wallets(self) -> None:
@@ -102,10 +113,8 @@ class Switch:
     def _public_file(self) -> Path:
         return self.machine.settings / PUBLIC_FILE
 
-    def write(
-        self, folder: Path, keys: Mapping[str, bytes], secrets: Secrets, certificate: bytes
-    ) -> None:
-        """Stop the programs that end, and write all files. `folder` is that of an empty server."""
+    def write(self, keys: Mapping[str, bytes], secrets: Secrets, local: Local) -> None:
+        """Stop the programs that end, and write all files."""
         machine = self.machine
         if self.old.runs(CADDY) and self.new.runs(CADDY):
             await_web_processes(machine, self._old_file, self._file)
@@ -114,7 +123,9 @@ class Switch:
         self._database.end_watch()
         kept = kept_secrets.read_kept(machine)
         kept_secrets.write_kept(machine, structs.replace(kept, passwords=secrets.passwords))
-        self._programs.write(folder, keys, secrets)
+        require_no_other_signer(machine, keys)
+        files = ServerFiles(machine, self.person, self.agreement, self.old, self.new)
+        files.write(keys, secrets, local)
         is_new_here = self._write_public_files()
         file = read_exchange(self._public_file)
         if is_new_here:
@@ -122,11 +133,11 @@ class Switch:
                 spares = encode(secrets.spare_certificates)
                 replace(spare_certificates.spares_file(machine.data), spares)
             configuring.set_up(machine, file)
-        if {*numbers_of(WEB, units_in(self.new))} - {*numbers_of(WEB, units_in(self.old))}:
+        if {*numbers_of(WEB, self.new.units)} - {*numbers_of(WEB, self.old.units)}:
             settings = (configuring.applied_on(machine) or self.agreement.proposal).settings
-            configuring.write_web_settings(machine, file, settings.files, None)
+            configuring.write_web_settings(machine, file, settings.files)
         configuring.write_house_settings(machine, file)
-        Servers(machine, self.person, self.old, self.new, self._old_file, certificate).write(file)
+        Servers(machine, self.person, self.old, self.new, local.certificate).write(file)
 
     def _stop_ended(self) -> None:
         machine = self.machine
@@ -167,7 +178,7 @@ class Switch:
         old = self._all_units(self.old, self._old_file) if has_run else []
         new = [one for one in units if one not in old]
         # One that was set up by hand has its old key. A node must never restart out of turn.
-        added = [one for one in units_in(self.new) if one not in units_in(self.old)]
+        added = [one for one in self.new.units if one not in self.old.units]
         if added := [one for one in added if not numbers_of(NODE, [one])]:
             machine.restart(added, if_running=True)
         if new:
@@ -178,12 +189,41 @@ class Switch:
         stale += [unit_name(REPORTER)] * has_moved
         if stale := [one for one in stale if one in units]:
             machine.restart(stale, if_running=True)
-        outdated = self._programs.outdated_units()
+        outdated = self._outdated_units()
         in_turn = [one for one in outdated if program_of(one)[0] is WEB]
         if at_once := [one for one in outdated if one not in in_turn]:
             machine.restart(at_once, if_running=True)
         if in_turn:
             restart_in_turn(machine, file, in_turn)
+
+    def _outdated_units(self) -> list[str]:
+        """Return the units that stay, and that must read their files again."""
+        old, new, change, now = self.old, self.new, self._change, self.agreement.keys
+        keys = self.before.keys if self.before else {}
+        are_all = (
+            change.resumes  # An interrupted change may have written files, and restarted nothing.
+            or old.members != new.members
+            or any(keys.get(key.name, now[key.name]) != now[key.name] for key in new.keys)
+            # A unit hides only the keys that exist when it starts.
+            or any(new.runs(kind.name) > old.runs(kind.name) for kind in (MAKER, PAYER, WEBHOOKS))
+        )
+        readers = {*OF_MARKETS} if old.markets != new.markets else set()
+        if self.before is None or self.before.maker != self.agreement.maker:
+            readers |= {WEB, PAYER}
+        if old.settings.get(webhook_settings.SETTINGS) != new.settings.get(
+            webhook_settings.SETTINGS
+        ):
+            readers.add(WEBHOOKS)
+        if change.renews:
+            readers |= {BACKUP, *(kind for kind in PROGRAMS if kind.has_database)}
+        return [
+            process.unit
+            for process in new.processes
+            if process.unit in old.units and process.kind not in {NODE, SIGNER, BACKUP_TRIAL}
+            if are_all
+            or process.kind in readers
+            or old.settings.get(process.settings_file) != new.settings.get(process.settings_file)
+        ]
 
     def _former_settlers(self) -> list[str]:
         """Return the number under which a node that was moved by hand has kept its settler."""

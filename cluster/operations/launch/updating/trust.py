@@ -51,7 +51,7 @@ class NewTrust:
                 encode(secrets.spare_certificates),
             )
             with self.machine.as_programs_user():
-                write_whole(node / FOLDER / PEERS, secrets.peer_certificate)
+                write_whole(node / FOLDER / PEERS, secrets.peer_certificate_of(node))
                 write_whole(node / FOLDER / CLIENTS, secrets.client_certificate)
                 cluster_key.take_step(node, "switch", secrets.cluster_key)
 

@@ -114,7 +114,7 @@ class DumpArchive:
         if self._of("FOREIGN TABLE") and named and not named & servers:
             raise DeploymentError(
                 f"some months are on other servers: {', '.join(sorted(named))}. Create these "
-                "servers and their user mappings again, as docs/exchange/history.md shows"
+                "servers and their user mappings again, as docs/operate/history.md shows"
             )
         self._in_one_transaction(
             self._of(*_TABLES),

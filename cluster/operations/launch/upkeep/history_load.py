@@ -1,6 +1,9 @@
 """`quorumbook machine load`: brings the history back while the restored site trades.
 
 `join` only plans the load, so the site's downtime does not grow with the history.
+
+The history becomes readable only as a whole. Otherwise every query would have to prove that it
+needs no missing month, and a mistake would show a wrong list.
 """
 
 import shutil

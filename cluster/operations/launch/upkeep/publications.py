@@ -90,7 +90,7 @@ def _newest(
             ]
             named = (found.cluster_id, found.restore_number, found.serial)
             wanted = (own.cluster_id, own.restore_number, offer.version)
-            if named == wanted and len(valid) >= quorum.size:
+            if named == wanted and len(valid) >= quorum.needed(file):
                 return signed
     return None
 

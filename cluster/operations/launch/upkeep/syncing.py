@@ -1,5 +1,6 @@
 """`quorumbook machine sync`: brings one server up to date. A timer runs it every minute."""
 
+import stat
 import time
 from collections.abc import Callable
 from contextlib import closing
@@ -43,10 +44,11 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
 )
 from quorumbook.cluster.operations.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.operations.releases import quorum
-from quorumbook.cluster.operations.releases.services import has_systemd, numbers_of
+from quorumbook.cluster.operations.releases.services import has_systemd, numbers_of, systemctl
 from quorumbook.cluster.operations.releases.turns import Turns
 from quorumbook.cluster.operations.releases.upgrading import is_unfinished
 from quorumbook.cluster.releases.installing import Releases
+from quorumbook.cluster.releases.old_units import with_current_options
 from quorumbook.cluster.runtime.local import spare_certificates
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.folder_lock import locked
@@ -92,6 +94,7 @@ class _Sync:
 
     def run(self, *, renews: bool) -> Status:
         steps: dict[str, Callable[[], None]] = {
+            "options": self._rename_old_options,
             "certificates": lambda: self._renew_certificates(now=renews),
             "quorum": self._store_quorum,
             "settings": self._fetch_settings,
@@ -127,6 +130,14 @@ class _Sync:
 
     def _note(self, **changes: object) -> None:
         self._status = msgspec.structs.replace(self._status, **changes)
+
+    def _rename_old_options(self) -> None:
+        """Do not wait for the end of an upgrade, which waits for these programs."""
+        for unit, text in with_current_options(self._machine.root / "etc/systemd/system").items():
+            write_whole(unit, text.encode(), stat.S_IMODE(unit.stat().st_mode))
+            if has_systemd(self._machine.root):
+                systemctl("daemon-reload")
+            self._person.tell(f"{unit} had the option --key, and was rewritten.")
 
     def _renew_certificates(self, *, now: bool) -> None:
         machine = self._machine
@@ -210,7 +221,7 @@ class _Sync:
     def _compare_access(self) -> None:
         """Report a hand-made rule on who may trade now, while this machine still has it."""
         machine = self._machine
-        wanted = configuring.web_tables_of(machine, self._file)["access"]
+        wanted = configuring.web_settings_of(machine, self._file).get("access", {})
         for number in numbers_of(WEB, machine.units):
             path = machine.data / f"web-{number}/web.toml"
             with machine.as_programs_user():

@@ -13,7 +13,7 @@ from quorumbook.contracts.node_provider import NodeProvider
 from quorumbook.contracts.providers.answers import BLOCK
 from quorumbook.contracts.providers.provider_list import ProviderList
 
-ADVICE: Final = "name archive nodes, as docs/exchange/chain-providers.md explains"
+ADVICE: Final = "name archive nodes, as docs/operate/settlement.md explains"
 _OLD_BLOCKS: Final = 400_000
 """More than a day on Arbitrum. Settlers find the vault's events through the state of old blocks."""
 _ANY_ADDRESS: Final = "0x" + "11" * 20

@@ -32,6 +32,8 @@ class Wanted(NamedTuple):
     steps: int
     cash: float = math.inf
     """The most that the steps of one side may lock."""
+    asking: Curve | None = None
+    """A higher curve for the sales of YES, while another outcome may not count."""
 
 
 class Placement(NamedTuple):
@@ -75,7 +77,7 @@ def _change_side(
     is_yes: bool,
 ) -> None:
     """Add the changes of the bids for one outcome. Sales of the other outcome count as bids."""
-    curve = wanted.curve if is_yes else wanted.curve.other
+    curve = wanted.curve if is_yes else (wanted.asking or wanted.curve).other
     # Orders may stay beyond the last step, so that not each move of the price cancels one.
     allowed = {
         step.price: step.lots

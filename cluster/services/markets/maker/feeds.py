@@ -67,6 +67,9 @@ class Feed:
 
     def outlook(self, rule: Rule, now_ns: int) -> Outlook | None:
         """Return how a market stands, if that is known."""
+        if prices := rule.range:
+            is_known = not self.prices.obstacle(now_ns)
+            return self.prices.outlook_of_range(rule, prices) if is_known else None
         threshold = None
         if rule.above is not None:
             threshold = logarithm(rule.above)

@@ -17,6 +17,7 @@ import structlog
 from quorumbook.client import Client
 from quorumbook.cluster.runtime.venue.live_orders import live_orders
 from quorumbook.cluster.services.markets.directory import Listed
+from quorumbook.cluster.services.markets.ladder_periods import FalseLadderError, verify_ladder
 from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
 from quorumbook.cluster.services.markets.maker.changes import Changes
 from quorumbook.cluster.services.markets.maker.feeds import Feed
@@ -40,6 +41,8 @@ _PREPARE_NS: Final = 120 * SECOND_NS
 _LATE_NS: Final = SECOND_NS // 2
 """If a value is later than this, a pass works with the one before."""
 _OPENING_SECONDS: Final = 0.1
+_NEXT_LADDER_SECONDS: Final = 30.0
+"""The next period's markets do not exist yet, and will need the feed's volatility."""
 _log = structlog.get_logger()
 
 
@@ -67,6 +70,7 @@ class Follower:
         self._feeds: dict[tuple[Source, int], tuple[Feed, asyncio.Task[None]]] = {}
         self._users: Counter[tuple[Source, int]] = Counter()
         self._troubles: set[str] = set()
+        self._verified: set[int] = set()
         self.outcomes: Final[dict[int, Outcome]] = {}
         """Of the last pass in each market."""
         self.rejections: Final[Counter[Code]] = Counter()
@@ -114,6 +118,7 @@ class Follower:
                 await self._follow_price(listed)
         finally:
             self.outcomes.pop(listed.number, None)
+            self._verified.discard(listed.number)
 
     async def _follow_price(self, listed: Listed) -> None:
         rule, poll_ns = listed.plan.rule, self._settings.poll_ns
@@ -139,6 +144,8 @@ class Follower:
                             await news.wait()
             finally:
                 feed.forget(rule)
+            if listed.event.period and listed.event.period.is_ladder:
+                await asyncio.sleep(_NEXT_LADDER_SECONDS)
 
     @asynccontextmanager
     async def _feed(self, rule: Rule, from_ns: int) -> AsyncIterator[Feed]:
@@ -173,10 +180,11 @@ class Follower:
         outlook, outcome = feed.outlook(rule, now_ns), Outcome()
         todo = Changes([one.order_id for one in resting], [])
         if outlook is not None and number in ledger.holdings:
-            ledger.revalue(number, round(chance(outlook.score) * PRICE_SCALE), is_fair_value=True)
+            price = round(chance(outlook.score_of(is_yes=True)) * PRICE_SCALE)
+            ledger.revalue(number, price, is_fair_value=True)
         if market is None or rules is None or market.state != MarketState.OPEN:
             outcome.waiting = 1
-        elif outlook is not None and not self._books.is_stopped:
+        elif outlook is not None and not self._books.is_stopped and await self._is_sound(listed):
             closes_ns = min(rule.end_ns, (times and times.closes_at_ns) or rule.end_ns)
             leaves_ns = self._settings.leaves_at(listed.plan, closes_ns)
             holding, liquidity = ledger.holding(number), listed.plan.terms.liquidity
@@ -192,6 +200,16 @@ class Follower:
         else:
             await self._quoter.send_together(todo, outcome)
         return outcome
+
+    async def _is_sound(self, listed: Listed) -> bool:
+        """Check an open market's event once. It can no longer get another range."""
+        if listed.event.period and listed.number not in self._verified:
+            try:
+                await verify_ladder(self._queries, listed.event_record)
+            except FalseLadderError:  # The scheduler reports it.
+                return False
+            self._verified.add(listed.number)
+        return True
 
     def _note(self, number: int, outcome: Outcome) -> None:
         outcome.rejections.pop(Code.EXPIRY_INVALID, None)  # The next value is due already.

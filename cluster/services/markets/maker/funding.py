@@ -30,7 +30,7 @@ class Cash(NamedTuple):
 
 def cash_needed(file: MarketsFile) -> int:
     """Return the collateral for all markets, and the most that series can lose in a day."""
-    return _needed(file, [(event, market) for event in file.events for market in event.markets])
+    return _needed(file, [(event, market) for event in file.events for market in event.with_spares])
 
 
 def cash_for_rows(rows: Rows) -> int:
@@ -65,10 +65,12 @@ def _needed(file: MarketsFile, rows: Rows) -> int:
 
 
 def _for_match(table: Matches) -> int:
-    liquidity = table.terms.liquidity
+    liquidity, lines = table.terms.liquidity, table.lines.most
     if table.odds is not None:
-        return (3 if table.has_draw_market else 1) * liquidity * _WITH_ODDS_PERCENT // 100
-    return liquidity * (3 * EXCLUSIVE_FACTOR if table.has_draw_market else SINGLE_FACTOR)
+        markets = (3 if table.has_draw_market else 1) + lines
+        return markets * liquidity * _WITH_ODDS_PERCENT // 100
+    for_winner = 3 * EXCLUSIVE_FACTOR if table.has_draw_market else SINGLE_FACTOR
+    return liquidity * (for_winner + lines * SINGLE_FACTOR)
 
 
 def _for_series(series: Series) -> int:
@@ -80,4 +82,5 @@ def _for_series(series: Series) -> int:
 
     trading = periods(series.lead_ns + series.period_ns)
     closed = periods(series.terms.challenge_ns + 24 * HOUR_NS)
-    return series.terms.liquidity * max(1, len(series.above)) * (SINGLE_FACTOR * trading + closed)
+    markets = max(1, len(series.ranges or series.above))
+    return series.terms.liquidity * markets * (SINGLE_FACTOR * trading + closed)

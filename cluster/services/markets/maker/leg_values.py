@@ -24,6 +24,8 @@ class LegValue(NamedTuple):
     half_width: int = 0
     """Half of the distance between the source's own bid and ask."""
     event: int = 0
+    beside: tuple[tuple[int, ...], ...] = ()
+    """The markets of each other bet on its match: those on the winner, and each line."""
 
 
 class LegValues:
@@ -42,6 +44,8 @@ class LegValues:
         self._boards, self._followed, self._allowed_until = boards, followed, allowed_until
         self._matches: dict[int, int] = {}
         """The match of each event."""
+        self._bets: dict[int, dict[int, list[int]]] = {}
+        """By match and by what `event_of` returns, the markets."""
 
     def all(self, now_ns: int) -> list[LegValue]:
         """Return the values of all markets. Only this call finds new matches."""
@@ -57,7 +61,8 @@ class LegValues:
         until_ns = self._allowed_until(market)
         fair = board.fair_value(match, now_ns) if group and now_ns < until_ns else None
         fair = fair and fair._replace(until_ns=min(fair.until_ns, until_ns))
-        line = board.pairings[match.id].line if fair else None
+        prices = board.odds_of(match) if fair else None
+        bets, own = self._bets.get(group or 0, {}), self.event_of(market)
         return LegValue(
             market,
             listed.record.name,
@@ -65,28 +70,41 @@ class LegValues:
             board.start_of(match),
             None if fair is None or fair.is_live else fair,
             board.usual_spread,
-            round(line.width * PRICE_SCALE / 2) if line else 0,
+            round(prices.width * PRICE_SCALE / 2) if prices else 0,
             listed.event_number,
+            tuple(tuple(markets) for bet, markets in bets.items() if bet != own),
         )
 
     def event_of(self, market: int) -> int:
-        """Return the event of a market; 0 if the maker does not follow it."""
+        """Return the event in which only one market can win, or else the market's number negated.
+
+        Any number of a match's lines can win, and nothing is known of a market that has ended.
+        """
         listed = self._followed.get(market)
-        return listed.event_number if listed else 0
+        is_line = listed and listed.plan.match and listed.plan.match.line
+        return -market if listed is None or is_line else listed.event_number
 
     def _group(self) -> None:
         """Count events as one match if a team plays in both at once: two tables may list it."""
         events = {one.event_number: one.plan.match for one in self._followed.values()}
         by_team: defaultdict[str, list[tuple[int, int]]] = defaultdict(list)
+        by_id: dict[tuple[str, str], int] = {}
         self._matches = {}
         for event, match in events.items():
             pairing = self._boards[match.table].pairings.get(match.id) if match else None
-            if pairing is None or pairing.line is None:
+            if match is None or pairing is None or pairing.odds is None:
                 continue
-            names = (*pairing.line.names, *(one.name for one in pairing.fixture.teams))
+            names = (*pairing.odds.names, *(one.name for one in pairing.fixture.teams))
             teams, starts_ns = {*map(plain_name, names)}, pairing.fixture.starts_ns
             others = (one for team in teams for one in by_team[team])
             near = (group for at_ns, group in others if abs(at_ns - starts_ns) <= APART_MAX_NS)
-            self._matches[event] = min(near, default=event)
+            self._matches[event] = by_id.setdefault(
+                (match.table, match.id), min(near, default=event)
+            )
             for team in teams:
                 by_team[team].append((starts_ns, self._matches[event]))
+        self._bets = {}
+        for number, listed in self._followed.items():
+            if group := self._matches.get(listed.event_number):
+                bets = self._bets.setdefault(group, {})
+                bets.setdefault(self.event_of(number), []).append(number)

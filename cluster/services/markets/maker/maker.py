@@ -21,6 +21,7 @@ from quorumbook.cluster.services.markets.directory import Directory, Listed
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
 from quorumbook.cluster.services.markets.maker.following import Follower
+from quorumbook.cluster.services.markets.maker.fundings import Fundings
 from quorumbook.cluster.services.markets.maker.house.status import HouseStatus
 from quorumbook.cluster.services.markets.maker.leg_values import LegValues
 from quorumbook.cluster.services.markets.maker.memory import Memory
@@ -94,7 +95,7 @@ class _Entry:
 
 
 class Maker:
-    """Keeps orders in each open market of a file that has liquidity."""
+    """Keeps orders in each open market that has liquidity, from a file or from the log."""
 
     def __init__(
         self,
@@ -103,12 +104,15 @@ class Maker:
         status: MakerStatus,
         ledger: Path | None = None,
         directory: Directory | None = None,
+        *,
+        wallet: bytes = b"",
     ) -> None:
         """Trade with `client`, whose key is the only one that trades for its account.
 
         `follow`, `daily_loss` and outside odds need the file `ledger`. The maker's memory is kept
         beside it. Raises DeploymentError if one is damaged. A `directory` finds other markets than
-        those of the file.
+        those of the file. If the log names `wallet` as the exchange's maker, it also quotes the
+        markets that are funded there.
         """
         self._client = client
         self._status = status
@@ -123,7 +127,9 @@ class Maker:
         }
         without_odds = tuple(one for one in tables if not one.odds)
         self._matches = MatchStarts(client, self._sources, without_odds)
-        self._quoter = Quoter(client, settings, self._matches, memory)
+        self._fundings = Fundings(wallet)
+        self._paused: frozenset[int] = frozenset()
+        self._quoter = Quoter(client, settings, self._matches, memory, self._fundings)
         self._books: Bookkeeper | None = None
         self._follower: Follower | None = None
         self._followed: dict[int, Listed] = {}
@@ -164,7 +170,8 @@ class Maker:
 
     def _parlays_until(self, market: int) -> int:
         last = self._follower.outcomes.get(market) if self._follower else None
-        return last.parlays_until_ns if last and not self._quoter.is_stopped else 0
+        is_out = self._quoter.is_stopped or market in self._fundings.paused
+        return last.parlays_until_ns if last and not is_out else 0
 
     async def _serve(self) -> None:
         await self._client.open()
@@ -235,8 +242,10 @@ class Maker:
         """Find new markets, and bring the status up to date."""
         await self._client.open()  # An idle session may have been evicted.
         await self._directory.refresh(self._client.queries)
-        if self._directory.listed != self._known:
+        await self._fundings.refresh(self._client.queries)
+        if self._listed() != self._known:
             self._regroup()
+        await self._follow_pauses()
         account = await self._client.queries.account()
         if account is not None:
             self._status.cash_free, self._status.cash_locked = (
@@ -263,6 +272,38 @@ class Maker:
         self._status.failing_sources = failing
         await self._memory.save()
 
+    def _listed(self) -> dict[int, Listed]:
+        """Return the markets of the log and of the file. In an event of both, the file counts.
+
+        Only the log knows the late teams of a tournament, so there it is the other way round.
+        """
+        filed = {
+            number: listed
+            for number, listed in self._directory.listed.items()
+            if not listed.event.spares
+        }
+        pools = {listed.event_number for listed in filed.values() if listed.event.exclusive}
+        funded = self._fundings.listed.items()
+        return {
+            number: listed for number, listed in funded if listed.event_number not in pools
+        } | filed
+
+    def _forget(self, number: int) -> None:
+        self._directory.forget(number)
+        self._fundings.forget(number)
+        self._known.pop(number, None)
+
+    async def _follow_pauses(self) -> None:
+        """Leave the markets that the maker was taken out of, and return to the others."""
+        paused = self._fundings.paused
+        for number in paused ^ self._paused:
+            if entry := self._entries.get(number):
+                self._schedule(entry, 0)
+            elif number in paused and number in self._followed:
+                with suppress(RejectedError):  # Its orders are being cancelled already.
+                    await self._client.orders.cancel_all(market=number)
+        self._paused = paused
+
     async def _check_loss(self, books: Bookkeeper) -> None:
         await books.look()
         self._status.loss_today = books.ledger.loss
@@ -275,8 +316,7 @@ class Maker:
 
     async def _check_follower(self, follower: Follower) -> None:
         for number in await follower.assign(self._followed.values()):
-            self._directory.forget(number)
-            self._known.pop(number, None)
+            self._forget(number)
             self._memory.forget([number])
             del self._followed[number]
         self._status.rejections.update(follower.rejections)
@@ -286,7 +326,7 @@ class Maker:
     def _regroup(self) -> None:
         members: dict[tuple[int, int], list[Listed]] = defaultdict(list)
         self._followed.clear()
-        for one in list(self._directory.listed.values()):
+        for one in self._listed().values():
             plans = one.event.markets if one.event.exclusive else (one.plan,)
             has_odds = one.plan.match is not None and one.plan.match.table in self._odds
             if has_odds or self._settings.follows(one.event, one.plan):
@@ -295,8 +335,8 @@ class Maker:
             elif any(plan.terms.liquidity for plan in plans):
                 members[one.event_number, 0 if one.event.exclusive else one.number].append(one)
             else:
-                self._directory.forget(one.number)
-        self._known = dict(self._directory.listed)
+                self._forget(one.number)
+        self._known = self._listed()
         before, self._entries = self._entries, {}
         for listed in members.values():
             group, entry = Group(tuple(listed)), before.get(listed[0].number)
@@ -353,8 +393,7 @@ class Maker:
         least, most = _RETRY_SECONDS
         if outcome.is_over:
             for one in entry.group.members:
-                self._directory.forget(one.number)
-                self._known.pop(one.number, None)
+                self._forget(one.number)
                 del self._entries[one.number]
         elif outcome.changed:
             entry.retry_s = least

@@ -40,7 +40,7 @@ class MakerMetrics:
         return now.trouble or stop or next(reasons, "") or edited or next(sources, "") or house
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now = self._status
         yield from gauges(
             PREFIX,

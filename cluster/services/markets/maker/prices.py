@@ -9,6 +9,7 @@ from decimal import Decimal
 from statistics import NormalDist
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.runtime.catalogue.price_ranges import PriceRange
 from quorumbook.cluster.services.markets.model import Rule
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
@@ -26,7 +27,9 @@ _POLLS_AFTER_JUMP: Final = 10
 _POLLS_MISSED_MAX: Final = 5
 _UNCHANGED_NS: Final = 5 * SECOND_NS
 """A value that stays the same for longer counts as old, whatever the source says."""
-chance: Final = NormalDist().cdf
+_CHANCE_MIN: Final = 1e-9
+_NORMAL: Final = NormalDist()
+chance: Final = _NORMAL.cdf
 
 
 class Outlook(NamedTuple):
@@ -38,6 +41,19 @@ class Outlook(NamedTuple):
     """The time in which that change happens."""
     known_ns: int
     """Until this time, nobody knows more about the price than the maker."""
+    beyond: float | None = None
+    """For a range with two boundaries: the score of the upper one, from which on YES loses."""
+
+    def score_of(self, *, is_yes: bool, reach: float = 0.0) -> float:
+        """Return the lowest score of a side, if the price moves by up to `reach` deviations."""
+        if self.beyond is None:
+            return (self.score if is_yes else -self.score) - reach
+        # A range is likeliest with the price in its middle, and least likely at an end of the move.
+        middle = -(self.score + self.beyond) / 2
+        moves = (-reach, reach, min(reach, max(-reach, middle)))
+        inside = [chance(self.score + move) - chance(self.beyond + move) for move in moves]
+        share = min(inside) if is_yes else 1 - max(inside)
+        return _NORMAL.inv_cdf(min(1 - _CHANCE_MIN, max(_CHANCE_MIN, share)))
 
 
 def step_for(life_ns: int, poll_ns: int) -> int:
@@ -131,3 +147,12 @@ class Prices:
         lead = 0.0 if threshold is None else self._level - threshold
         known_ns = rule.start_ns if threshold is None else self._known_ns
         return Outlook((lead - variance / 2) / math.sqrt(variance), left_ns, known_ns)
+
+    def outlook_of_range(self, rule: Rule, prices: PriceRange) -> Outlook:
+        """Return how a range stands. The chances of a period's ranges add up to 1."""
+        first, *second = (
+            self.outlook(rule, logarithm(bound)) for bound in prices if bound.is_finite()
+        )
+        if second:
+            return first._replace(beyond=second[0].score)
+        return first if prices.low.is_finite() else first._replace(score=-first.score)

@@ -29,6 +29,7 @@ from quorumbook.cluster.services.markets.maker.curves import (
     single_basis,
     single_curve,
 )
+from quorumbook.cluster.services.markets.maker.fundings import Fundings
 from quorumbook.cluster.services.markets.maker.ladder import Curve, Grid
 from quorumbook.cluster.services.markets.maker.memory import Memory
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
@@ -76,6 +77,16 @@ class Group(NamedTuple):
         return self.members[0].event.exclusive
 
 
+class _Prices(NamedTuple):
+    """A group's markets, and the curves and bases of those that can have a ladder."""
+
+    markets: dict[int, MarketRecord]
+    curves: dict[int, Curve]
+    bases: dict[int, Basis]
+    asking: Mapping[int, Curve] = {}
+    """The curves without the outcomes that do not trade, if there are any."""
+
+
 class Quoter:
     """Reads and changes the orders of one account. Every call may raise ClientError."""
 
@@ -85,6 +96,7 @@ class Quoter:
         settings: MakerSettings,
         matches: MatchStarts | None = None,
         memory: Memory | None = None,
+        fundings: Fundings | None = None,
     ) -> None:
         """Trade with `client`, which is open. Markets of matches need `matches`."""
         self._matches = matches
@@ -92,7 +104,8 @@ class Quoter:
         self._queries = client.queries
         self._settings = settings
         self._not_freed: set[int] = set()
-        """Events that refuse conversions, such as those with an unnamed outcome."""
+        """Events that refuse conversions, as older rules do after an elimination."""
+        self._fundings = fundings or Fundings()
         self._memory = memory or Memory()
         self._delayed: set[int] = set()
         """Markets in which an order waited when this pass began."""
@@ -107,6 +120,7 @@ class Quoter:
         found = await asyncio.gather(*(self._queries.open_orders(market=one) for one in numbers))
         orders = dict(zip(numbers, found, strict=True))
         positions = {one.market: one for one in await self._queries.positions()}
+        await self._fundings.refresh(self._queries)  # A pause may have cancelled those orders.
         now_ns = (await self._queries.status(linearizable=True)).stamp_ns
         passes = (self._pass(group, orders, positions, now_ns) for group in groups)
         # All passes end before an error is raised: none may send orders during the next one.
@@ -167,10 +181,10 @@ class Quoter:
         positions: Mapping[int, PositionRecord],
         now_ns: int,
     ) -> Outcome:
-        markets, curves, bases = await self._curves(group, positions)
+        markets, curves, bases, asking = await self._curves(group, positions)
         states = [markets[one.number].state for one in group.members if one.number in markets]
         outcome = Outcome(is_over=all(state in _OVER for state in states))
-        # No event tells the maker when an outcome is eliminated, which raises the others' prices.
+        # No event tells the maker when an elimination is final, which raises its other bids.
         outcome.waiting = states.count(MarketState.CLOSED)
         if outcome.is_over:
             self._memory.forget(markets)
@@ -191,6 +205,7 @@ class Quoter:
                 todo.cancels.extend(one.order_id for one in resting)
                 continue
             held = positions.get(listed.number, _NO_POSITION)
+            wanted = wanted._replace(asking=asking.get(listed.number))
             cancels, placements = changes(wanted, resting, held.yes_free, held.no_free)
             todo.cancels.extend(cancels)
             todo.placements.extend(placements)
@@ -202,21 +217,19 @@ class Quoter:
             await self._place(todo.placements, outcome)
         return outcome
 
-    async def _curves(
-        self, group: Group, positions: Mapping[int, PositionRecord]
-    ) -> tuple[dict[int, MarketRecord], dict[int, Curve], dict[int, Basis]]:
-        """Return the group's markets, and the curves and bases of those that can have a ladder."""
+    async def _curves(self, group: Group, positions: Mapping[int, PositionRecord]) -> _Prices:
         first = group.members[0]
         if not group.is_exclusive:
             market = await self._queries.market(first.number)
             curve = single_curve(first.plan.terms, _sold(positions, first.number))
             found = {first.number: market} if market else {}
-            return found, {first.number: curve}, {first.number: single_basis(first.plan.terms)}
+            basis = single_basis(first.plan.terms)
+            return _Prices(found, {first.number: curve}, {first.number: basis})
         # All outcomes count, also those that the file lacks: one of them may win.
         markets = await self._queries.markets(first.event_number)
         by_number = {one.number: one for one in markets}
         if any(one.state in _SETTLED and one.price for one in markets):
-            return by_number, {}, {}  # The others no longer add up to 1.
+            return _Prices(by_number, {}, {})  # The others no longer add up to 1.
         plans = first.event.markets
         outcomes = [one.terms for one in plans] + [Terms()] * (len(markets) - len(plans))
         named = {plans.index(one.plan): one.number for one in group.members}
@@ -229,10 +242,19 @@ class Quoter:
         }
         sold = {place: _sold(positions, number) for place, number in alive.items()}
         curves, bases = exclusive_curves(outcomes, sold), exclusive_bases(outcomes)
-        return (
+        # An outcome that does not trade may be out. So the maker buys YES as if that could still
+        # win, and sells YES as if it could not. Neither way is cheaper than the true prices.
+        trading = {
+            place: lots
+            for place, lots in sold.items()
+            if by_number[alive[place]].state == MarketState.OPEN
+        }
+        asking = exclusive_curves(outcomes, trading) if trading != sold else curves
+        return _Prices(
             by_number,
-            {alive[place]: curve for place, curve in curves.items()},
+            {alive[place]: curves[place] for place in (asking if len(trading) == 1 else curves)},
             {number: bases[place] for place, number in alive.items()},
+            {alive[place]: curve for place, curve in asking.items()},
         )
 
     async def _wanted(
@@ -240,7 +262,7 @@ class Quoter:
     ) -> Wanted | None:
         """Return the ladder that a market should have now, if any, and count it in `outcome`."""
         plan = listed.plan
-        if not plan.terms.liquidity or self.is_stopped:
+        if not plan.terms.liquidity or self.is_stopped or market.number in self._fundings.paused:
             return None
         times = await self._queries.market_times(market.number)
         expiry_ns = self._settings.leaves_at(plan, times.closes_at_ns if times else 0)
@@ -294,6 +316,8 @@ class Quoter:
 
     async def _post(self, placements: list[Placement], outcome: Outcome) -> list[Placement]:
         """Send the post-only orders, and return those that would have crossed."""
+        paused = self._fundings.paused
+        placements = [placement for placement in placements if placement.order.market not in paused]
         if not placements:
             return []
         replies = await self._client.orders.place_many(one.order for one in placements)
@@ -329,15 +353,21 @@ class Quoter:
         That changes every outcome's position by the same amount, and so no price.
         """
         event = group.members[0].event_number
-        if event in self._not_freed or {one.state for one in markets.values()} != {
-            MarketState.OPEN
-        }:
+        left = {
+            number: market for number, market in markets.items() if market.state not in _SETTLED
+        }
+        states = {market.state for market in left.values() if market.name}
+        if event in self._not_freed or states != {MarketState.OPEN}:
             return False
         liquidity = sum(one.plan.terms.liquidity for one in group.members)
         least = max(LOTS_PER_SHARE, liquidity // len(markets) // PRICE_SCALE)
-        sold = [_sold(positions, number) for number in sorted(markets)]
-        ordinals = [place for place, lots in enumerate(sold) if lots >= least]
-        merges = -max(sold) >= least
+        sold = {
+            ordinal: _sold(positions, number)
+            for ordinal, number in enumerate(sorted(markets))
+            if number in left
+        }
+        ordinals = [ordinal for ordinal, lots in sold.items() if lots >= least]
+        merges = -max(sold.values()) >= least
         if not merges and (
             len(ordinals) < 2 or (await self._queries.status()).limits[Limit.CONVERSION_FEE_BPS]
         ):
@@ -346,7 +376,7 @@ class Quoter:
         try:
             await orders.cancel_all(event=event)  # Sales have locked the shares.
             if merges:
-                await orders.merge_outcomes(event, -max(sold))
+                await orders.merge_outcomes(event, -max(sold.values()))
             else:
                 await orders.convert(event, min(sold[place] for place in ordinals), ordinals)
         except RejectedError as error:

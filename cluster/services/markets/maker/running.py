@@ -54,7 +54,7 @@ async def make_markets(
     nodes = KnownNodes.of(exchange.nodes)
     keys = MakerKeys(KeyRegistry(nodes, tls=exchange.authorities), wallet, exchange.vault)
     client = Client(nodes, keys.key, tls=exchange.authorities, two_nodes=True)
-    maker = Maker(client, file, status, ledger, directory)
+    maker = Maker(client, file, status, ledger, directory, wallet=wallet.address)
     of_house = Client(nodes, keys.key, tls=exchange.authorities, two_nodes=True)
     parts, cash = [maker.run], cash_needed(file)
     if parlays := file.parlays:

@@ -143,15 +143,15 @@ def _bids(now: Situation, settings: MakerSettings, *, is_yes: bool) -> Iterator[
     near_ns = min(max(now.now_ns + safe_ns, outlook.known_ns), now.now_ns + _LIFE_MAX_NS)
     near_ns = max(near_ns // settings.poll_ns * settings.poll_ns, _next_poll(now, settings))
     if_yes, if_no = (_skew(now, price) for price in (PRICE_SCALE, 0))
-    sign = 1 if is_yes else -1
-    score = sign * (outlook.score + if_yes - if_no)
+    skew, fair = if_yes - if_no if is_yes else if_no - if_yes, outlook.score_of(is_yes=is_yes)
+    score = fair + skew
     for place, lasts_ns in enumerate((near_ns, near_ns + _FAR_POLLS * settings.poll_ns), 1):
         expiry_ns = min(lasts_ns, now.leaves_ns)
         unseen = max(0, expiry_ns - outlook.known_ns) / outlook.left_ns
         share = min(
             chance(score) - place * min(margin, chance(score) / 3),
-            chance(score - _DEVIATIONS * math.sqrt(unseen)),
-            chance(sign * outlook.score),
+            chance(outlook.score_of(is_yes=is_yes, reach=_DEVIATIONS * math.sqrt(unseen)) + skew),
+            chance(fair),
         )
         worth = int(share * PRICE_SCALE) // now.grid.tick * now.grid.tick
         if worth > 0 and unseen < 1 and expiry_ns > now.now_ns:

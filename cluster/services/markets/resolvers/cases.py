@@ -94,10 +94,15 @@ class Case:
 
     @property
     def is_loser(self) -> bool:
-        """Whether another outcome has won its match. The payout of that one settles this one."""
-        is_one_of_three = self.listed.plan.match is not None and self.listed.event.exclusive
+        """Whether another outcome of its event has won. The payout of that one settles this one."""
         has_lost = self.finding is not None and not self.finding.price
-        return is_one_of_three and has_lost and not self.is_proposed
+        return self.shares_reading and has_lost and not self.is_proposed
+
+    @property
+    def shares_reading(self) -> bool:
+        """Whether it is an outcome of an exclusive event that one reading decides."""
+        is_of_match = self.listed.plan.match is not None and self.listed.event.exclusive
+        return is_of_match or self.rule.range is not None
 
     @property
     def margin_ns(self) -> int:

@@ -43,6 +43,15 @@ def find_result(rule: Rule, end: Reading, start: Reading | None) -> Finding:
     """
     source = source_in_use(rule.source)
     facts = {"source": _source_text(rule), "time": at_text(rule.end_ns), **end.facts}
+    if isinstance(source, JsonAddress):
+        facts["field"] = source.value
+    if isinstance(source, Simulated):
+        facts["simulated"] = "yes"
+    facts["value"] = number_text(end.value)
+    if prices := rule.range:
+        price = PRICE_SCALE * (prices.low <= end.value < prices.high)
+        why = "YES pays 1 from the range's lower boundary on, and 0 from its upper one on"
+        return _finding(price, facts | {"range": prices.title, "rule": why, "result": _pays(price)})
     threshold = rule.above
     if threshold is None:
         assert start is not None
@@ -55,15 +64,10 @@ def find_result(rule: Rule, end: Reading, start: Reading | None) -> Finding:
     if is_unmoved and end.value == threshold and pays_half_if_unmoved(rule):
         price, why = HALF, "both sides pay 0.5: the source has the same update for start and end"
     facts |= {
-        "value": number_text(end.value),
         "price_to_beat": number_text(threshold),
         "rule": why,
         "result": _pays(price),
     }
-    if isinstance(source, JsonAddress):
-        facts["field"] = source.value
-    if isinstance(source, Simulated):
-        facts["simulated"] = "yes"
     return _finding(price, facts)
 
 
@@ -77,7 +81,8 @@ def agreed_result(rule: Rule, first: Finding, second: Finding, now_ns: int) -> F
         why = "both sides pay 0.5: the two sources do not agree"
         return _finding(HALF, facts | {"rule": why, "result": _pays(HALF)})
     said = (
-        f"{one['source']} has {one['value']} against {one['price_to_beat']}" for one in (own, other)
+        f"{one['source']} has {one['value']} against {one.get('range') or one['price_to_beat']}"
+        for one in (own, other)
     )
     raise ContradictionError(f"the sources differ: {', and '.join(said)}")
 

@@ -44,7 +44,7 @@ class ResolverMetrics:
         return self._status.trouble or next(failures, "") or self._unpublished()
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now, now_ns = self._status, time.time_ns()
         cases = list(now.cases.values())
         oldest_ns = min([now_ns, *(one.rule.end_ns for one in _waiting(cases))])

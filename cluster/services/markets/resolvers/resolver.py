@@ -331,7 +331,7 @@ class Resolver:
         # rules. But who repairs a source wants it to decide.
         is_disputed = found is not None and found.stage == ResolutionStage.DISPUTED
         # The exchange itself disputes outcomes that contradict each other, and sets no hold.
-        is_unclear = bool(case.listed.event_record.exclusive)
+        is_unclear = bool(case.listed.event_record.exclusive) and not case.shares_reading
         if case.listed.plan.match:  # Its outcomes have one source, and it always had these rules.
             is_unclear = False
             await self._matches.note_close(case)

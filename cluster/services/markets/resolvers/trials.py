@@ -64,7 +64,7 @@ class Trials:
         self._sources = sources
         self._last: dict[Source, tuple[Trial, float]] = {}
         self._running: dict[Source, asyncio.Task[Trial]] = {}
-        self._past: dict[tuple[Chainlink, int], str | None] = {}
+        self._past: dict[tuple[Chainlink, int], bool | UnresolvableError] = {}
         self._turns = asyncio.Semaphore(_AT_ONCE)
 
     async def of(self, rule: Rule) -> Trial:
@@ -79,32 +79,33 @@ class Trials:
             self._running[source] = asyncio.create_task(self._renew(source, rule))
         return await asyncio.shield(self._running[source]) if trial is None else trial
 
-    async def obstacle(self, rule: Rule) -> str:
-        """Return why a feed will have no valid price for a rule; "" if it may have one."""
-        if (second := second_rule(rule)) and (of_second := await self.obstacle(second)):
-            return of_second
+    async def verify_price(self, rule: Rule) -> None:
+        """Raise UnresolvableError if a feed will have no valid price for a rule."""
+        if second := second_rule(rule):
+            await self.verify_price(second)
         trial, source = await self._last_of(rule), source_in_use(rule.source)
         first_ns = rule.start_ns if rule.above is None else rule.end_ns
-        if first_ns < time.time_ns() and isinstance(source, Chainlink) and not trial.error:
-            reason = await self._past_outage(source, first_ns)
-            if reason:
-                return reason
-            first_ns = first_ns if reason is None else rule.end_ns
-        return trial.outage if first_ns < trial.outage_until_ns else ""
+        is_past = first_ns < time.time_ns() and not trial.error
+        if is_past and isinstance(source, Chainlink) and await self._had_price(source, first_ns):
+            first_ns = rule.end_ns
+        if first_ns < trial.outage_until_ns:
+            raise UnresolvableError(trial.outage)
 
-    async def _past_outage(self, feed: Chainlink, at_ns: int) -> str | None:
-        """Return why a feed had no valid price; "" if it had one, None if that is not known."""
+    async def _had_price(self, feed: Chainlink, at_ns: int) -> bool:
+        """Return whether a feed is known to have had a valid price. Raises UnresolvableError."""
         if (feed, at_ns) not in self._past:
             if len(self._past) >= _KEPT:
                 del self._past[next(iter(self._past))]
             try:
                 await asyncio.wait_for(self._sources.read(feed, at_ns), _PAST_SECONDS)
-                self._past[feed, at_ns] = ""
+                self._past[feed, at_ns] = True
             except UnresolvableError as error:
-                self._past[feed, at_ns] = str(error)
+                self._past[feed, at_ns] = error
             except (NotYetError, SourceFailedError, TimeoutError):
-                self._past[feed, at_ns] = None
-        return self._past[feed, at_ns]
+                self._past[feed, at_ns] = False
+        if isinstance(found := self._past[feed, at_ns], UnresolvableError):
+            raise found.with_traceback(None)
+        return found
 
     async def aclose(self) -> None:
         """End the trials that run."""
@@ -179,9 +180,13 @@ async def try_new_sources(
 async def _judge(trials: Trials, market: MarketPlan, *, is_row: bool) -> tuple[str, bool]:
     """Return what to say about a market's source, and whether it certainly cannot work."""
     assert market.rule is not None
+    trial, obstacle = Trial(), ""
     try:
         async with asyncio.timeout(_IMPORT_SECONDS):
-            trial, obstacle = await trials.of(market.rule), await trials.obstacle(market.rule)
+            trial = await trials.of(market.rule)
+            await trials.verify_price(market.rule)
+    except UnresolvableError as error:
+        obstacle = str(error)
     except TimeoutError:
         return "there was no time to try it; resolvers try it when they start", False
     if trial.broken or (obstacle and is_row):

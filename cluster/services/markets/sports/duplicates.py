@@ -6,7 +6,13 @@ For example, MLB shows a game as postponed on its first date, and with its resul
 from collections import defaultdict
 from collections.abc import Iterable
 
-from quorumbook.cluster.services.markets.sports.fixture import AWAY, HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture import (
+    AWAY,
+    HOME,
+    Fixture,
+    LineFacts,
+    Status,
+)
 
 
 def by_id(entries: Iterable[Fixture], provider: str) -> dict[str, Fixture]:
@@ -31,7 +37,14 @@ def _current(entries: list[Fixture], provider: str) -> Fixture:
         fault = f"{provider} lists match {name} twice, and the entries differ"
         return _with_agreed(Fixture(name, fault=fault), entries)
     # A game that was suspended and resumed has its result on both dates. It began on the first.
-    return min(counting, key=lambda one: one.starts_ns)
+    first = min(counting, key=lambda one: one.starts_ns)
+    aligned = (
+        entry if entry.teams[:1] == first.teams[:1] else entry.swapped() for entry in counting
+    )
+    if any(entry.for_lines != first.for_lines for entry in aligned):
+        doubt = f"{provider} lists match {first.id} twice, and the scores differ"
+        return first._replace(for_lines=LineFacts(doubt=doubt))
+    return first
 
 
 def _with_agreed(faulty: Fixture, entries: list[Fixture]) -> Fixture:

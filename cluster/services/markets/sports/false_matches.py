@@ -36,7 +36,7 @@ async def verify_listing(client: Client, listed: Listed) -> None:
             "it was listed with another `winner`, other scores or another `wait`"
         )
     if (match := listed.plan.match) and match.listing > 1:
-        name = replace(match, listing=match.listing - 1).event_name
+        name = replace(match, listing=match.listing - 1).winner_event_name
         earlier = await queries.event_by_key(event_key(replace(plan, name=name)))
         if earlier is None or not 0 < earlier.markets == earlier.settled:
             raise ForeignMarketError("the match's earlier markets are not paid out")

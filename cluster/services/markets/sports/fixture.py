@@ -8,8 +8,6 @@ from blake3 import blake3
 HOME: Final = "home"
 DRAW: Final = "draw"
 AWAY: Final = "away"
-ID_PATTERN: Final = r"[A-Za-z0-9][A-Za-z0-9:._-]{0,39}"
-"""Such an ID fits into a name in the log."""
 
 
 class Status(Enum):
@@ -34,6 +32,27 @@ class Team(NamedTuple):
     def digest(self) -> str:
         """What stands for it in the log."""
         return blake3(self.id.encode()).hexdigest(length=4)
+
+
+class LineFacts(NamedTuple):
+    """What the lines of a match are paid by."""
+
+    score: tuple[int, ...] = ()
+    """Of the home and the away team, once that has decided the match."""
+    maps: tuple[str, ...] = ()
+    """HOME or AWAY for each map that was completed, and "" for the others."""
+    is_forfeit: bool = False
+    doubt: str = ""
+    """Why no line can be paid. Then the other fields say nothing."""
+
+    def swapped(self) -> "LineFacts":
+        """Return the same facts for the teams in the other order."""
+        return self._replace(score=self.score[::-1], maps=tuple(map(other_side, self.maps)))
+
+
+def other_side(result: str) -> str:
+    """Return a result for the teams in the other order."""
+    return {HOME: AWAY, AWAY: HOME}.get(result, result)
 
 
 class Fixture(NamedTuple):
@@ -68,6 +87,9 @@ class Fixture(NamedTuple):
     """With a `fault`: the teams, if they can be read. They only keep other markets from paying."""
     seen_start_ns: int = 0
     """Likewise its start."""
+    best_of: int = 0
+    """The most maps that it can have; 0 if that is not known."""
+    for_lines: LineFacts = LineFacts()
 
     @property
     def title(self) -> str:
@@ -78,6 +100,16 @@ class Fixture(NamedTuple):
     def may_be_placeholder(self) -> bool:
         """Whether it is finished at 0:0 without a winner, as some unplayed matches are shown."""
         return self.status is Status.FINISHED and self.score == (0, 0) and self.result in {"", DRAW}
+
+    def swapped(self) -> "Fixture":
+        """Return the same match with its teams in the other order."""
+        return self._replace(
+            teams=self.teams[::-1],
+            result=other_side(self.result),
+            score=self.score[::-1],
+            chances=self.chances[::-1],
+            for_lines=self.for_lines.swapped(),
+        )
 
     def ends_before_start(self, now_ns: int) -> bool:
         """Return whether it is shown as finished, although its start is still to come."""

@@ -4,6 +4,7 @@ import re
 from contextlib import suppress
 from typing import Final
 
+from quorumbook.cluster.runtime.catalogue.team_names import ID_PATTERN
 from quorumbook.cluster.services.markets.resolvers.json_fields import (
     field_at,
     require_status,
@@ -17,11 +18,11 @@ from quorumbook.cluster.services.markets.resolvers.reading import (
 from quorumbook.cluster.services.markets.sports.fixture import (
     AWAY,
     HOME,
-    ID_PATTERN,
     Fixture,
     Status,
     Team,
 )
+from quorumbook.cluster.services.markets.sports.line_results import read_best_of, read_line_facts
 from quorumbook.cluster.services.markets.sports.list_entries import (
     time_at,
     wanted_entries,
@@ -117,6 +118,10 @@ def _fixture(name: str, entry: object, provider: Provider) -> Fixture:
     if "makes_up" in pointers:
         with suppress(SourceFailedError):  # Without the mark, an operator decides.
             found = found._replace(makes_up=text_at(entry, pointers["makes_up"]))
+    if "best_of" in pointers:
+        found = found._replace(best_of=read_best_of(entry, provider))
+    if teams and provider.has_final_score:
+        found = found._replace(for_lines=read_line_facts(entry, provider, found))
     return found._replace(may_go_on=status is Status.FINISHED and may_go_on(entry))
 
 

@@ -44,7 +44,7 @@ class FootballScores:
     def after_regular_time(self) -> Score:
         """Return the score without extra time and penalties."""
         duration = self._fields.get("duration")
-        if duration == "PENALTY_SHOOTOUT" or self._with_goals("penalties"):
+        if self._has_shoot_out():
             score = self._before_shoot_out()
         elif duration == "EXTRA_TIME" or self._with_goals("extraTime"):
             score = self._before_extra_time()
@@ -57,6 +57,25 @@ class FootballScores:
         if (half := self._score("halfTime")) and half.exceeds(score):
             raise self._unclear("halfTime", "regularTime", "fullTime")
         return score
+
+    def exact_after_regular_time(self) -> Score:
+        """Return the same for lines, to which one draw is not as good as another."""
+        score, full = self.after_regular_time(), self._score("fullTime")
+        if self._has_shoot_out() and not any(score):
+            extra, shots = (self._score(name) or score for name in ("extraTime", "penalties"))
+            if full is None or any(full.less(extra).less(shots)):  # 0:0 may be a placeholder.
+                raise self._unclear("regularTime", "extraTime", "penalties", "fullTime")
+        return score
+
+    def without_shoot_out(self) -> Score:
+        """Return the score with extra time, unless it also has the goals of a shoot-out."""
+        if self._has_shoot_out():
+            raise self._unclear("duration", "penalties", "fullTime")
+        return self.at_the_end()
+
+    def _has_shoot_out(self) -> bool:
+        is_named = self._fields.get("duration") == "PENALTY_SHOOTOUT"
+        return is_named or bool(self._with_goals("penalties"))
 
     def at_the_end(self) -> Score:
         """Return the score with extra time and penalties."""

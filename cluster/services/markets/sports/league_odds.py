@@ -5,7 +5,7 @@ from collections.abc import Collection
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
-from quorumbook.cluster.services.markets.sports.odds_lines import Line, fetch_lines
+from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds, fetch_odds
 from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
 
 
@@ -15,24 +15,28 @@ class LeagueOdds:
     def __init__(self, sources: Sources, odds: OddsSource, ahead_ns: int) -> None:
         """Read the odds of the matches until `ahead_ns` from now."""
         self._sources, self._odds, self._ahead_ns = sources, odds, ahead_ns
-        self._lines: list[Line] = []
+        self._all_odds: list[MatchOdds] = []
         self.failures: dict[str, str] = {}
         """By league, why its last request has failed."""
 
-    async def read(self, wanted: Collection[str] | None, notes: AnswerNotes) -> list[Line]:
-        """Return the lines of some leagues, or of all. Raises SourceFailedError if all fail."""
+    async def read(self, wanted: Collection[str] | None, notes: AnswerNotes) -> list[MatchOdds]:
+        """Return the odds of some leagues, or of all. Raises SourceFailedError if all fail."""
         leagues = self._odds.leagues
         asked = [one for one in leagues if wanted is None or one in wanted] if leagues else [""]
-        lines, failures = [], {}
+        all_odds, failures = [], {}
         for league in asked:
             try:
-                lines += await fetch_lines(self._sources, self._odds, self._ahead_ns, notes, league)
+                all_odds += await fetch_odds(
+                    self._sources, self._odds, self._ahead_ns, notes, league
+                )
             except SourceFailedError as error:
                 failures[league] = str(error)
-                # Only lines that say when they were valid can grow old beside fresh ones.
-                lines += [one for one in self._lines if one.league == league and one.updated_ns]
+                # Only odds that say when they were valid can grow old beside fresh ones.
+                all_odds += [
+                    one for one in self._all_odds if one.league == league and one.updated_ns
+                ]
         self.failures = failures
         if asked and len(failures) == len(asked):
             raise SourceFailedError(failures[asked[0]])
-        self._lines = lines
-        return lines
+        self._all_odds = all_odds
+        return all_odds

@@ -12,6 +12,10 @@ _ALERT_SECONDS: Final = 600.0
 _log = structlog.get_logger()
 
 
+class NotComingError(Exception):
+    """A match of the list is not one that is still to be played; the message says why."""
+
+
 class LeftOut:
     """Logs each reason once for a match, however often the provider changes its mind."""
 
@@ -51,12 +55,13 @@ class LeftOut:
         return [text for text, until in self._alerts.values() if time.monotonic() < until]
 
 
-def why_not_coming(fixture: Fixture, now_ns: int) -> str:
-    """Return why a match cannot be listed; "" if it can, now or later."""
+def verify_coming(fixture: Fixture, now_ns: int) -> None:
+    """Raise NotComingError if a match cannot be listed, now or later."""
     if fixture.fault:
-        return fixture.fault
+        raise NotComingError(fixture.fault)
     if fixture.status is not Status.UPCOMING:
-        return f"it is {fixture.status.value}"
+        raise NotComingError(f"it is {fixture.status.value}")
     if not fixture.teams:
-        return "its teams are not known"
-    return "its start has passed" if fixture.starts_ns <= now_ns else ""
+        raise NotComingError("its teams are not known")
+    if fixture.starts_ns <= now_ns:
+        raise NotComingError("its start has passed")

@@ -55,6 +55,13 @@ class MatchMarket:
 
     async def follow(self, note: Callable[[Outcome], None]) -> None:
         """Quote until the market closes, and `note` each pass."""
+        self._feed.followed.append(self._match)
+        try:
+            await self._follow(note)
+        finally:
+            self._feed.followed.remove(self._match)
+
+    async def _follow(self, note: Callable[[Outcome], None]) -> None:
         due_ns = 0
         while True:
             news, now_ns = self._feed.news, time.time_ns()

@@ -23,7 +23,7 @@ from quorumbook.cluster.services.markets.directory import Listed
 from quorumbook.cluster.services.markets.importing import check_terms
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import EventPlan
-from quorumbook.cluster.services.markets.resolvers.reading import NotYetError
+from quorumbook.cluster.services.markets.resolvers.reading import ContradictionError, NotYetError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.sports.false_matches import (
     ForeignMarketError,
@@ -65,23 +65,31 @@ class MatchLister:
 
     async def list_match(self, client: Client, fixture: Fixture) -> None:
         """Create the markets of a match. They open once they have their titles."""
-        plan = await self._plan(client, fixture)
-        lack = await self._second.lacks(fixture) if plan and self._second else ""
-        if plan is None or lack:
-            self._left_out.say(fixture, lack or CLOSED_EARLY, alerts=True)
+        if (plan := await self._plan(client, fixture)) is None:
+            self._left_out.say(fixture, CLOSED_EARLY, alerts=True)
+            return
+        try:
+            if self._second:
+                await self._second.verify_listed(fixture)
+        except ContradictionError as error:
+            self._left_out.say(fixture, str(error), alerts=True)
             return
         self._left_out.listed(fixture.id)
-        one = await steps.survey(client, plan)
-        if missing := one.missing:
-            await check_terms(client, missing, await client.queries.status())
-            await steps.create(client, one)
-            self.created += len(missing)
-        await _require_unchanged(client, one)
-        await asyncio.to_thread(self._describe, one)
-        await steps.finish(client, one)
+        await self.sell(client, plan)
         _log.info("match_listed", name=plan.name, title=plan.title)
         if self._table.has_odds and not fixture.chances:
             _log.warning("match_without_odds", name=plan.name, effect="the maker stays out")
+
+    async def sell(self, client: Client, plan: EventPlan) -> None:
+        """Create what a plan lacks, check it, and open it. Raises DeploymentError."""
+        listing = await steps.survey(client, plan)
+        if missing := listing.missing:
+            await check_terms(client, missing, await client.queries.status())
+            await steps.create(client, listing)
+            self.created += len(missing)
+        await _require_unchanged(client, listing)
+        await asyncio.to_thread(self._describe, listing)
+        await steps.finish(client, listing)
 
     async def _plan(self, client: Client, fixture: Fixture) -> EventPlan | None:
         """Return the event to create or complete; None if the match must not be listed again."""

@@ -1,4 +1,9 @@
-"""Finds the results of matches for a resolver."""
+"""Finds the results of matches for a resolver.
+
+A provider that cannot be read is no reason to dispute: a quorum has read the result already, and
+free feeds fail often. A match that a list merely lacks is never taken for a deleted one, because
+paying half is final.
+"""
 
 import asyncio
 import time
@@ -198,10 +203,11 @@ class MatchResults:
         is_late = now_ns >= match.deadline_ns
         try:
             if fixture is not None and not (is_late and fixture.starts_ns > match.deadline_ns):
-                second = self._seconds[match.table]
-                await second.confirm(
-                    await second.as_listed(match, fixture), is_past_deadline=is_late
-                )
+                second, line = self._seconds[match.table], match.line
+                if line and fixture.teams and fixture.teams[0].digest != match.teams[0]:
+                    line = line.swapped()
+                listed = await second.as_listed(match, fixture)
+                await second.confirm(listed, line, is_past_deadline=is_late)
         except (ContradictionError, NotYetError):
             if now_ns < match.deadline_ns + self._tables[match.table].agree_within_ns:
                 raise

@@ -32,7 +32,12 @@ from quorumbook.cluster.services.markets.sports.fixture_requests import (
     coming_fixtures,
     fixtures_by_id,
 )
-from quorumbook.cluster.services.markets.sports.left_out import LeftOut, why_not_coming
+from quorumbook.cluster.services.markets.sports.left_out import (
+    LeftOut,
+    NotComingError,
+    verify_coming,
+)
+from quorumbook.cluster.services.markets.sports.line_listing import ComingMatch, LineLister
 from quorumbook.cluster.services.markets.sports.make_ups import (
     Replacement,
     SeparateGames,
@@ -65,7 +70,7 @@ _log = structlog.get_logger()
 
 @dataclass(slots=True)
 class _Known:
-    """What this process knows about a match that has markets."""
+    """What this process knows about the markets on a match's winner, or about one line."""
 
     markets: list[Listed]
     is_own: bool = False
@@ -95,13 +100,14 @@ class MatchScheduler:
         self._directory = Directory(replace(file, events=(), series=(), matches=(table,)))
         self._sources = sources
         self._catalogue = catalogue
-        self._known: dict[int, _Known] = {}
-        """By the number of the event."""
+        self._known: dict[str, _Known] = {}
+        """By how messages name them, such as "event 7"."""
         self._fixtures: dict[str, Fixture] = {}
         self._answers = BelievedFixtures()
         self._separate = SeparateGames()
         self._left_out = LeftOut(table.name)
         self._lister = MatchLister(table, sources, self._answers, self._left_out, describe)
+        self.lines: Final = LineLister(table, sources, self._lister)
         self._past_days = PastDays()
         self._trials = PayoutTrials(sources, table)
         self._scores = MatchScores(catalogue, table.poll_ns)
@@ -109,9 +115,9 @@ class MatchScheduler:
         """When the last list that has arrived was asked for."""
         self._had_markets: set[str] = set()
         self._poll_at = 0.0
-        self._done: dict[int | str, tuple[Fixture | None, float]] = {}
-        """By event, or by the ID of a new match: what was handled, and until when that holds."""
-        self._troubles: dict[int | str, str] = {}
+        self._done: dict[str, tuple[Fixture | None, float]] = {}
+        """By such a name, or that of a new match: what was handled, and until when that holds."""
+        self._troubles: dict[str, str] = {}
         self._source_trouble = ""
         self.trouble = "the scheduler is starting"
         """What was wrong in the last round."""
@@ -131,21 +137,39 @@ class MatchScheduler:
             self._source_trouble = await self._read()
         # First those that trade: a late close costs traders money, and a late listing does not.
         await _some_at_once(
-            self._try(number, self._fixture_of(one), partial(self._keep, client, one))
-            for number, one in list(self._known.items())
+            self._try(key, self._fixture_of(known), partial(self._keep, client, known))
+            for key, known in list(self._known.items())
         )
         if self._read_ns != read_before_ns:
             await self._publish_scores()
             await self._try_payouts()
         new = [] if self._source_trouble else self._new()
         await _some_at_once(
-            self._try(one.id, one, partial(self._lister.list_match, client, one)) for one in new
+            self._try(f"match {one.id}", one, partial(self._lister.list_match, client, one))
+            for one in new
         )
         self._note_trouble()
 
+    async def list_lines(self, client: Client) -> None:
+        """Give the matches on sale the lines that they lack. Raises ClientError."""
+        due = {fixture.id for fixture in self.table.coming(self._fixtures.values(), time.time_ns())}
+        coming = [
+            ComingMatch(match, fixture)
+            for known in self._winners()
+            if known.is_complete and not known.is_closed and (match := _match(known)).id in due
+            if (fixture := self._fixtures[match.id]).has_teams(match.teams)
+            if fixture.starts_ns < match.deadline_ns
+            if (self._answers.believed.get(match.id) or fixture).status is Status.UPCOMING
+        ]
+        await self.lines.round(client, coming, list(self._fixtures.values()))
+
+    def _winners(self) -> list[_Known]:
+        """Return what this scheduler has listed, apart from lines."""
+        return [known for known in self._known.values() if known.is_own and not _match(known).line]
+
     async def _publish_scores(self) -> None:
         """Publish what the last answer says, unless it is not believed, such as an old copy."""
-        own = {number: _match(one) for number, one in self._known.items() if one.is_own}
+        own = {known.markets[0].event_number: _match(known) for known in self._winners()}
         counting = {_match(one).id: self._fixture_of(one) for one in self._known.values()}
         fresh = {
             name: one for name, one in counting.items() if one and one == self._fixtures.get(one.id)
@@ -153,7 +177,7 @@ class MatchScheduler:
         await self._scores.publish(own, fresh, self._read_ns)
 
     async def _try_payouts(self) -> None:
-        own = {_match(one).id for one in self._known.values() if one.is_own}
+        own = {_match(known).id for known in self._winners()}
         coming = self.table.coming(self._fixtures.values(), time.time_ns())
         await self._trials.run([one.id for one in coming if one.id not in own], self._fixtures)
 
@@ -169,18 +193,21 @@ class MatchScheduler:
 
     async def _refresh(self, client: Client) -> None:
         await self._directory.refresh(client.queries)
-        events: dict[int, list[Listed]] = defaultdict(list)
-        for one in self._directory.listed.values():
-            events[one.event_number].append(one)
+        groups: dict[str, list[Listed]] = defaultdict(list)
+        for market in self._directory.listed.values():
+            # Each line is checked alone, because a false one may stand beside true ones.
+            is_line = market.plan.match and market.plan.match.line
+            key = f"market {market.number}" if is_line else f"event {market.event_number}"
+            groups[key].append(market)
         before, self._known = self._known, {}
-        for number, markets in events.items():
-            if number in before and before[number].markets == markets:
-                self._known[number] = before[number]
+        for key, markets in groups.items():
+            if key in before and before[key].markets == markets:
+                self._known[key] = before[key]
             else:
-                self._known[number] = _Known(markets)
-                self._done.pop(number, None)
-        listed = {_match(one).id for one in self._known.values() if one.is_own}
-        current = self._known.keys() | (self._fixtures.keys() - listed)
+                self._known[key] = _Known(markets)
+                self._done.pop(key, None)
+        new = self._fixtures.keys() - {_match(known).id for known in self._winners()}
+        current = self._known.keys() | {f"match {name}" for name in new}
         self._done = {key: one for key, one in self._done.items() if key in current}
         self._troubles = {key: one for key, one in self._troubles.items() if key in current}
 
@@ -243,21 +270,25 @@ class MatchScheduler:
             now_ns,
             follows_marks=known.follows_marks,
             separate=self._separate.beside(match.id),
-            listed=[_match(one) for one in self._known.values() if one.is_own],
+            listed=[_match(winner) for winner in self._winners()],
         )
 
     def _new(self) -> list[Fixture]:
         """Return the matches to list, the earliest first."""
-        own = {_match(one).id: one for one in self._known.values() if one.is_own}
+        own = {_match(known).id: known for known in self._winners()}
         now_ns = time.time_ns()
         self._had_markets |= own.keys()
-        for one in self._fixtures.values():
-            if one.id not in self._had_markets and (reason := why_not_coming(one, now_ns)):
-                self._left_out.say(one, reason)
+        for fixture in self._fixtures.values():
+            try:
+                if fixture.id not in self._had_markets:
+                    verify_coming(fixture, now_ns)
+            except NotComingError as error:
+                self._left_out.say(fixture, str(error))
         for one in self.table.coming(self._answers.believed.values(), now_ns):
             if one.id in own and own[one.id].is_closed:
                 self._left_out.say(one, CLOSED_EARLY, alerts=True)
-        new, room = [], self.table.most - len(own)
+        unpaid = {_match(known).id for known in self._known.values() if known.is_own}
+        new, room = [], self.table.most - len(unpaid)
         for one in self.table.coming(self._fixtures.values(), now_ns):
             if obstacle := self._trials.obstacles.get(one.id):
                 self._left_out.say(one, obstacle)
@@ -269,7 +300,7 @@ class MatchScheduler:
         return new
 
     async def _try(
-        self, key: int | str, fixture: Fixture | None, work: Callable[[], Awaitable[None]]
+        self, key: str, fixture: Fixture | None, work: Callable[[], Awaitable[None]]
     ) -> None:
         """Do the work for one match if it has news or is due. Its failure delays no other."""
         last, until = self._done.get(key, (None, 0.0))
@@ -286,13 +317,13 @@ class MatchScheduler:
         except (DeploymentError, DatabaseError, SourceFailedError) as error:
             reason = str(error)
         self._done[key] = fixture, time.monotonic() + seconds
-        self._troubles[key] = (
-            reason and f"{'event' if isinstance(key, int) else 'match'} {key}: {reason}"
-        )
+        self._troubles[key] = reason and f"{key}: {reason}"
 
     async def _keep(self, client: Client, known: _Known) -> None:
         """Bring the markets of a match in line with its fixture."""
         records = await client.queries.markets(known.markets[0].event_number)
+        if _match(known).line:
+            records = [record for record in records if record.number == known.markets[0].number]
         if records[0].state in SETTLED:  # The others are paid with it, or are false.
             for one in known.markets:
                 self._directory.forget(one.number)

@@ -21,6 +21,7 @@ from quorumbook.cluster.services.markets.sports.false_matches import (
 )
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
+from quorumbook.cluster.services.markets.sports.line_settings import is_uncertain
 from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
 from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -55,6 +56,9 @@ class MatchStarts:
         if fixture is None or not fixture.has_teams(match.teams):
             return 1
         if fixture.starts_ns >= match.deadline_ns:
+            return 1
+        provider = next(table.provider for table in self._tables if table.name == match.table)
+        if match.line and not is_uncertain(match.line, fixture, provider):
             return 1
         try:
             await verify_listing(self._client, listed)

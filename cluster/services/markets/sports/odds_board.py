@@ -1,14 +1,16 @@
 """Decides from outside odds and the score what each match is worth, and for how long."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.runtime.catalogue.lines import Line
 from quorumbook.cluster.services.markets.model import Match
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Fixture, Status
-from quorumbook.cluster.services.markets.sports.odds_lines import Line, Pairing, pair
-from quorumbook.cluster.services.markets.sports.odds_rules import MAY_BE_WALKOVER
+from quorumbook.cluster.services.markets.sports.line_odds import LineOdds, fits_winner
+from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds, Pairing, pair
+from quorumbook.cluster.services.markets.sports.odds_rules import MAY_BE_WALKOVER, OtherRulesError
 from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
 from quorumbook.cluster.services.markets.sports.table import BOTH, Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
@@ -56,6 +58,25 @@ class _Course:
     """When the last answer was asked for that had usable chances, and was not an old copy."""
     updated_ns: int = 0
     """The latest time that the source has given them."""
+    lines: dict[Line, "_Course"] = field(default_factory=dict)
+    """The same for each line that the source has priced."""
+
+    def take(self, chances: tuple[float, ...], updated_ns: int, asked_ns: int) -> None:
+        """Note the chances of an answer, unless it is an old copy."""
+        if updated_ns < self.updated_ns:
+            return
+        self.updated_ns = min(updated_ns, asked_ns)
+        if self.chances and chances != self.chances:
+            if chances != self.chances_before or updated_ns:
+                self.moved_ns = self.updated_ns or asked_ns
+            self.chances_before = self.chances
+            moves = (abs(new - old) for new, old in zip(chances, self.chances, strict=True))
+            self.jumped_ns = asked_ns if max(moves) > _JUMP else self.jumped_ns
+        self.chances, self.answered_ns = chances, asked_ns
+
+    def has_jumped(self, now_ns: int, pause_ns: int) -> bool:
+        """After a jump, a second answer must agree, however long that takes."""
+        return self.answered_ns == self.jumped_ns or now_ns < self.jumped_ns + pause_ns
 
 
 class OddsBoard:
@@ -76,8 +97,8 @@ class OddsBoard:
         self._courses: dict[str, _Course] = {}
         self._known_at: dict[str, int] = {}
         """When each match was last in the provider's list."""
-        self.lines: list[Line] = []
-        self.lines_ns = 0
+        self.all_odds: list[MatchOdds] = []
+        self.odds_ns = 0
         """When the last odds were asked for, by the maker or by the cache that has answered."""
         self.is_cached = False
         """Whether a cache hides their changes for longer than a poll."""
@@ -100,19 +121,19 @@ class OddsBoard:
                 course.standing, course.standing_ns = standing, now_ns
         self._pair()
 
-    def take_lines(
-        self, lines: list[Line], asked_ns: int, notes: AnswerNotes | None = None
+    def take_odds(
+        self, all_odds: list[MatchOdds], asked_ns: int, notes: AnswerNotes | None = None
     ) -> None:
         """Take the odds that were asked for at a time."""
         notes = notes or AnswerNotes()
         made_ns = asked_ns - notes.age_seconds * SECOND_NS
         self.is_cached = notes.cached_seconds * SECOND_NS > self._odds.poll_ns
-        if notes.age_seconds and made_ns + _ANSWER_NS < self.lines_ns <= asked_ns:
+        if notes.age_seconds and made_ns + _ANSWER_NS < self.odds_ns <= asked_ns:
             return  # Another cache has answered with an older copy.
         # Ages are rounded, and the same copy must not count as a second answer.
-        if not notes.age_seconds or abs(made_ns - self.lines_ns) > _ANSWER_NS:
-            self.lines_ns = made_ns
-        self.lines = lines
+        if not notes.age_seconds or abs(made_ns - self.odds_ns) > _ANSWER_NS:
+            self.odds_ns = made_ns
+        self.all_odds = all_odds
         self._pair()
 
     def needs_odds(self, now_ns: int) -> bool:
@@ -126,34 +147,33 @@ class OddsBoard:
         return {one.league for one in (*live, *self._table.coming(fixtures, now_ns))}
 
     def _pair(self) -> None:
-        pairings = pair(self._fixtures.values(), self.lines, self._odds)
+        pairings = pair(self._fixtures.values(), self.all_odds, self._odds)
         self.pairings = {one.fixture.id: one for one in pairings}
-        for fixture, line, doubt in pairings:
-            course = self._courses[fixture.id]
-            if line is None or doubt or line.updated_ns < course.updated_ns:  # Or an old copy.
+        for fixture, prices, doubt in pairings:
+            if prices is None or doubt:
                 continue
-            chances = line.chances[:: _direction(fixture)]
-            course.updated_ns = min(line.updated_ns, self.lines_ns)
-            if course.chances and chances != course.chances:
-                if chances != course.chances_before or line.updated_ns:
-                    course.moved_ns = course.updated_ns or self.lines_ns
-                course.chances_before = course.chances
-                moves = (abs(new - old) for new, old in zip(chances, course.chances, strict=True))
-                course.jumped_ns = self.lines_ns if max(moves) > _JUMP else course.jumped_ns
-            course.chances, course.answered_ns = chances, self.lines_ns
-        for name, one in self.pairings.items():
-            self.pairings[name] = one._replace(doubt=one.doubt or self._other_rules(one.fixture))
+            course = self._courses[fixture.id]
+            ordered = prices if _direction(fixture) == 1 else prices.swapped()
+            course.take(ordered.chances, ordered.updated_ns, self.odds_ns)
+            for line_odds in (line_odds for line_odds in ordered.lines if not line_odds.fault):
+                own = course.lines.setdefault(line_odds.line, _Course())
+                own.take(line_odds.chances, line_odds.updated_ns, self.odds_ns)
+        for name, pairing in self.pairings.items():
+            try:
+                if not pairing.doubt:
+                    self._verify_rules(pairing.fixture)
+            except OtherRulesError as error:
+                self.pairings[name] = pairing._replace(doubt=str(error))
 
-    def _other_rules(self, fixture: Fixture) -> str:
-        """Return why the source's rules make a match's odds useless; "" if they do not."""
-        course = self._courses[fixture.id]
-        if self._table.odds_conflict or not course.chances:
-            return self._table.odds_conflict
-        lead = round(abs(course.chances[0] - course.chances[1]) / 2, 6)
+    def _verify_rules(self, fixture: Fixture) -> None:
+        """Raise OtherRulesError if the source's rules make a match's odds useless."""
+        self._table.verify_odds()
+        if not (chances := self._courses[fixture.id].chances):
+            return
+        lead = round(abs(chances[0] - chances[1]) / 2, 6)
         largest = self._leads[fixture.id] = max(self._leads.get(fixture.id, 0.0), lead)
-        is_live = fixture.status is Status.PLAYING
-        is_doubtful = self._odds.pays.may_expect_half(lead, largest, is_live=is_live)
-        return MAY_BE_WALKOVER if is_doubtful else ""
+        if self._odds.pays.may_expect_half(lead, largest, is_live=fixture.status is Status.PLAYING):
+            raise OtherRulesError(MAY_BE_WALKOVER)
 
     def fair_value(self, match: Match, now_ns: int) -> FairValue | None:
         """Return what a market is worth; None if the maker must not quote in it now."""
@@ -161,34 +181,63 @@ class OddsBoard:
         if pairing is None or pairing.doubt or not pairing.fixture.has_teams(match.teams):
             return None
         fixture, course = pairing.fixture, self._courses[match.id]
-        # After a jump, a second answer must agree, however long that takes.
-        is_unconfirmed = course.answered_ns == course.jumped_ns
-        has_jumped = is_unconfirmed or now_ns < course.jumped_ns + odds.pause_ns
-        if fixture.starts_ns >= match.deadline_ns or has_jumped:
+        if fixture.starts_ns >= match.deadline_ns or course.has_jumped(now_ns, odds.pause_ns):
             return None
         is_live = fixture.status is Status.PLAYING
         # Odds move all the time during a match, so a source that repeats itself has frozen.
-        known_ns = course.updated_ns or (course.moved_ns if is_live else self.lines_ns)
+        known_ns = course.updated_ns or (course.moved_ns if is_live else self.odds_ns)
+        price, tie = 0, 0
+        if match.line is None:
+            price = _price(match, course.chances)
+            tie = round((1 - sum(course.chances)) * PRICE_SCALE) if match.outcome == BOTH else 0
+        elif not is_live and (of_line := self._line_value(match, course, now_ns)):
+            price, known_ns = of_line[0], min(known_ns, of_line[1])
+        else:
+            return None
         until_ns = min(known_ns + odds.max_age_ns, self._allowed_until(fixture, course, now_ns))
-        if pairing.line and not is_live:  # The odds may know of an earlier start than the feed.
-            until_ns = min(until_ns, pairing.line.starts_ns)
+        if pairing.odds and not is_live:  # The odds may know of an earlier start than the feed.
+            until_ns = min(until_ns, pairing.odds.starts_ns)
         if now_ns >= until_ns:
             return None
         late_ns = max(0, now_ns - known_ns - odds.poll_ns)
         steps = (_WIDENINGS + 1) * late_ns // (odds.max_age_ns - odds.poll_ns)
         spread = (odds.live_spread if is_live else odds.spread) * (2 + steps) // 2
-        tie = round((1 - sum(course.chances)) * PRICE_SCALE) if match.outcome == BOTH else 0
-        return FairValue(_price(match, course.chances), spread, is_live, until_ns, tie)
+        return FairValue(price, spread, is_live, until_ns, tie)
+
+    def odds_of(self, match: Match) -> MatchOdds | LineOdds | None:
+        """Return what the last answer says about a market. A line has its listing's order."""
+        pairing = self.pairings.get(match.id)
+        if pairing is None or pairing.odds is None or match.line is None:
+            return pairing.odds if pairing else None
+        is_swapped = pairing.fixture.teams[0].digest != match.teams[0]
+        lines = (pairing.odds.swapped() if is_swapped else pairing.odds).lines
+        return next((line_odds for line_odds in lines if line_odds.line == match.line), None)
+
+    def _line_value(self, match: Match, winner: _Course, now_ns: int) -> tuple[int, int] | None:
+        """Return the price of YES and its time, while the source prices exactly that line."""
+        offered = self.odds_of(match)
+        if not isinstance(offered, LineOdds) or offered.fault:
+            return None
+        is_ordered = match.teams[0] < match.teams[1]
+        ordered = offered if is_ordered else offered.swapped()
+        course = winner.lines.get(ordered.line)
+        if course is None or course.has_jumped(now_ns, self._odds.pause_ns):
+            return None
+        believed = ordered._replace(chances=course.chances)
+        if not fits_winner(believed, winner.chances, self._odds.spread / 2 / PRICE_SCALE):
+            return None
+        chance = (believed if is_ordered else believed.swapped()).chances[0]
+        return round(chance * PRICE_SCALE), course.updated_ns or self.odds_ns
 
     def start_of(self, match: Match) -> int:
         """Return when a match starts or has started, by the earlier source; 0 if unknown."""
         if (pairing := self.pairings.get(match.id)) is None:
             return 0
-        fixture, line, _ = pairing
+        fixture, prices, _ = pairing
         if fixture.status in {Status.PLAYING, Status.FINISHED}:
             return min(fixture.starts_ns, self._courses[match.id].standing_ns)
         is_coming = fixture.status is Status.UPCOMING
-        return min(fixture.starts_ns, (line or fixture).starts_ns) if is_coming else 0
+        return min(fixture.starts_ns, (prices or fixture).starts_ns) if is_coming else 0
 
     def _allowed_until(self, fixture: Fixture, course: _Course, now_ns: int) -> int:
         """Return until when the status and the score allow quotes; 0 if they do not now."""

@@ -8,14 +8,15 @@ from typing import Final
 
 import structlog
 
+from quorumbook.cluster.services.markets.model import Match
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.sports.fixture import Status
 from quorumbook.cluster.services.markets.sports.fixture_requests import coming_fixtures
 from quorumbook.cluster.services.markets.sports.league_odds import LeagueOdds
+from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds, Pairing
 from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
-from quorumbook.cluster.services.markets.sports.odds_lines import Line, Pairing
 from quorumbook.cluster.services.markets.sports.odds_rules import MAY_BE_WALKOVER
 from quorumbook.cluster.services.markets.sports.outside_books import OutsideBooks
 from quorumbook.cluster.services.markets.sports.table import Matches
@@ -45,10 +46,12 @@ class OddsFeed:
         """For each league in which no match has usable odds, the reason of one."""
         self.credits_left: int | None = None
         """What the key of the odds may still spend, if their source says so."""
+        self.followed: Final[list[Match]] = []
+        """The markets in which the maker works. Of lines, only their order books are read."""
         self._leagues = LeagueOdds(sources, table.odds, table.ahead_ns)
         self._books = OutsideBooks(sources, table.odds)
-        self._markets: list[Line] = []
-        """The lines without their chances, if those come from order books."""
+        self._markets: list[MatchOdds] = []
+        """The odds without their chances, if those come from order books."""
         self._asked: set[str] | None = None
         """The leagues of the last answer; None for all."""
         self._poll_at: dict[str, float] = {}
@@ -75,7 +78,7 @@ class OddsFeed:
             if self._odds.books_url:
                 poll_ns = min(_MARKETS_POLL_NS, 30 * self._odds.poll_ns)
                 tasks.create_task(self._poll("markets", poll_ns, self._read_markets))
-            read = self._read_books if self._odds.books_url else self._read_lines
+            read = self._read_books if self._odds.books_url else self._read_odds
             tasks.create_task(self._poll("odds", self._odds.poll_ns, read))
 
     async def _poll(self, what: str, poll_ns: int, read: Callable[[], Awaitable[None]]) -> None:
@@ -84,7 +87,7 @@ class OddsFeed:
             # The time outlasts a lost connection, after which the maker starts this again.
             await asyncio.sleep(self._poll_at.get(what, 0) - time.monotonic())
             while what != "list" and not self._needs_odds(what):
-                if self.board.lines_ns:
+                if self.board.odds_ns:
                     self._failures.pop(what, None)
                 await self.news.wait()
             self._poll_at[what] = time.monotonic() + poll_ns / NANOSECONDS_PER_SECOND
@@ -101,7 +104,7 @@ class OddsFeed:
             self._failures.pop(what, None)
             self.news.set()
             self.news = asyncio.Event()
-            if self.board.lines_ns:
+            if self.board.odds_ns:
                 self._note_pairings()
 
     def _needs_odds(self, what: str) -> bool:
@@ -113,10 +116,10 @@ class OddsFeed:
     async def _read_fixtures(self) -> None:
         self.board.take_fixtures(await coming_fixtures(self._sources, self._table), time.time_ns())
 
-    async def _read_lines(self) -> None:
+    async def _read_odds(self) -> None:
         asked_ns, notes = time.time_ns(), AnswerNotes()
-        wanted = self.board.leagues_in_use(asked_ns) if self.board.lines_ns else None
-        self.board.take_lines(await self._leagues.read(wanted, notes), asked_ns, notes)
+        wanted = self.board.leagues_in_use(asked_ns) if self.board.odds_ns else None
+        self.board.take_odds(await self._leagues.read(wanted, notes), asked_ns, notes)
         self._asked = wanted
         if notes.credits_left is not None:
             self.credits_left = notes.credits_left
@@ -126,17 +129,18 @@ class OddsFeed:
 
     async def _read_books(self) -> None:
         asked_ns, notes = time.time_ns(), AnswerNotes()
-        wanted = _tokens(self._table, self.board)
-        lines = await self._books.priced(self._markets, wanted, asked_ns, notes)
-        self.board.take_lines(lines, asked_ns, notes)
+        lines = (self.board.odds_of(match) for match in self.followed if match.line)
+        wanted = _tokens(self._table, self.board) | {odds.token for odds in lines if odds}
+        all_odds = await self._books.priced(self._markets, wanted, asked_ns, notes)
+        self.board.take_odds(all_odds, asked_ns, notes)
 
     def _note_pairings(self) -> None:
         """Log each pairing when it is new or has changed."""
         before, self._logged = self._logged, {}
         shown = _to_show(self._table, self.board)
         self._note_leagues(shown)
-        for fixture, line, doubt in shown:
-            said = self._logged[fixture.id] = line.title if line else "", doubt
+        for fixture, prices, doubt in shown:
+            said = self._logged[fixture.id] = prices.title if prices else "", doubt
             if said != before.get(fixture.id):
                 about = {"table": self._table.name, "match": fixture.id, "title": fixture.title}
                 if doubt:
@@ -167,25 +171,27 @@ async def current_pairings(table: Matches, notes: AnswerNotes | None = None) -> 
     sources, board, notes = Sources(), OddsBoard(table), notes or AnswerNotes()
     try:
         board.take_fixtures(await coming_fixtures(sources, table), time.time_ns())
-        lines = await (leagues := LeagueOdds(sources, table.odds, table.ahead_ns)).read(None, notes)
+        all_odds = await (leagues := LeagueOdds(sources, table.odds, table.ahead_ns)).read(
+            None, notes
+        )
         if table.odds.books_url:
-            board.take_lines(lines, time.time_ns())
+            board.take_odds(all_odds, time.time_ns())
             notes.forget()  # The list's cache and its cost say nothing about the books.
             books, wanted = OutsideBooks(sources, table.odds), _tokens(table, board)
-            lines = await books.priced(lines, wanted, time.time_ns(), notes)
+            all_odds = await books.priced(all_odds, wanted, time.time_ns(), notes)
     except SourceFailedError as error:
         raise table.place.error("odds", str(error)) from error
     finally:
         await sources.close()
     for league, reason in leagues.failures.items():
         raise table.place.error("odds", f"for {league}, {reason}")
-    board.take_lines(lines, time.time_ns(), notes)
+    board.take_odds(all_odds, time.time_ns(), notes)
     return _to_show(table, board)
 
 
 def _tokens(table: Matches, board: OddsBoard) -> set[str]:
     """Return the order books that the maker needs."""
-    return {one.line.token for one in _to_show(table, board) if one.line}
+    return {one.odds.token for one in _to_show(table, board) if one.odds}
 
 
 def _to_show(table: Matches, board: OddsBoard) -> list[Pairing]:
@@ -197,9 +203,9 @@ def _to_show(table: Matches, board: OddsBoard) -> list[Pairing]:
         doubt = "its score is not known" if is_live and not one.fixture.score else ""
         if is_live and board.is_cached:
             doubt = "its odds come from a cache, which is too slow for a running match"
-        if one.line and (one.line.updated_ns or board.lines_ns) <= now_ns - table.odds.max_age_ns:
+        if one.odds and (one.odds.updated_ns or board.odds_ns) <= now_ns - table.odds.max_age_ns:
             doubt = "its odds are older than `max_age`"
-        if one.line and not is_live and one.line.starts_ns <= now_ns:
+        if one.odds and not is_live and one.odds.starts_ns <= now_ns:
             doubt = "its odds say that it has started, and the feed of matches does not"
         if is_live or table.coming([one.fixture], now_ns):
             shown.append(one._replace(doubt=one.doubt or doubt))

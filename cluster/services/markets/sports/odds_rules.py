@@ -20,6 +20,10 @@ _NEAR: Final = 0.03
 _MOVE: Final = 0.10
 
 
+class OtherRulesError(Exception):
+    """Odds are for a bet that pays otherwise than our market; the message says how."""
+
+
 class SourceRules(NamedTuple):
     """What a source pays in each case; "" if that is not known."""
 
@@ -33,13 +37,16 @@ class SourceRules(NamedTuple):
         """Whether a match that breaks off pays otherwise there."""
         return self.retirement in {HALF, REFUND} or self.abandoned == WINNER
 
-    def conflict(self, draws: str, *, has_draw_odds: bool) -> str:
-        """Return why the odds never count for a table with this `draws`; "" if they do."""
+    def verify_draws(self, draws: str, *, has_draw_odds: bool) -> None:
+        """Raise OtherRulesError if the odds never count for a table with this `draws`."""
         if has_draw_odds and draws == "none":
-            return 'its odds have a draw, so they are not for the winner that draws = "none" pays'
+            raise OtherRulesError(
+                'its odds have a draw, so they are not for the winner that draws = "none" pays'
+            )
         if not has_draw_odds and draws == "half" and self.tie in {WINNER, REFUND}:
-            return "a tie pays 0.50 here but not at the source of its odds, so give `draw_odds`"
-        return ""
+            raise OtherRulesError(
+                "a tie pays 0.50 here but not at the source of its odds, so give `draw_odds`"
+            )
 
     def may_expect_half(self, lead: float, largest: float, *, is_live: bool) -> bool:
         """Return whether a price may show that the source is going to pay 0.50.

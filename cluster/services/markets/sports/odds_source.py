@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Final, TypeVar
 
+from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.services.markets import cells
 from quorumbook.cluster.services.markets.secret_addresses import VARIABLE
 from quorumbook.cluster.services.markets.source import check_url
@@ -11,8 +12,9 @@ from quorumbook.cluster.services.markets.sports.odds_rules import SourceRules, p
 from quorumbook.cluster.services.markets.sports.polymarket_format import (
     is_polymarket,
     with_both_versions,
+    with_line_types,
 )
-from quorumbook.cluster.services.markets.sports.provider import Provider, parse_list
+from quorumbook.cluster.services.markets.sports.provider import Provider, parse_list, read_pointer
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _NEEDED: Final = ("starts", "home", "away", "home_odds", "away_odds")
@@ -20,8 +22,14 @@ _WITH_BOOKS: Final = ("starts", "home", "away", "token")
 _OPTIONAL: Final = ("draw_odds", "updated", "bid", "ask")
 _OTHER: Final = (
     *("names", "leagues", "pays", "poll", "max_age"),
-    *("pause", "spread", "live_spread", "in_play"),
+    *("pause", "spread", "live_spread", "in_play", "spreads", "totals", "maps"),
 )
+SIDE_KEYS: Final = {
+    LineKind.SPREAD: ("home_odds", "away_odds"),
+    LineKind.TOTAL: ("over_odds", "under_odds"),
+    LineKind.MAP: ("home_odds", "away_odds"),
+}
+"""The pointers to the odds of YES and NO, in the part for each kind of line."""
 _Value = TypeVar("_Value")
 
 
@@ -53,9 +61,12 @@ class OddsSource:
     """The shares that each side of a book must offer."""
     is_polymarket: bool = False
     """Whether its entries are markets in Polymarket's format, which have a version."""
+    line_kinds: tuple[LineKind, ...] = ()
+    parts: Mapping[LineKind, Mapping[str, str]] = field(default_factory=dict)
+    """The pointers to each kind of line in a match's entry. Polymarket's format needs none."""
 
 
-def parse_odds_source(table: object) -> OddsSource:
+def parse_odds_source(table: object, kinds: tuple[LineKind, ...] = ()) -> OddsSource:
     """Return what the table says. Raises ValueError with the cause."""
     if not isinstance(table, dict):
         raise ValueError("write it as the table [matches.odds]")  # noqa: TRY004 - a file's mistake
@@ -66,7 +77,8 @@ def parse_odds_source(table: object) -> OddsSource:
         provider = parse_list(table, _NEEDED, _OPTIONAL, ("format", "books", *_OTHER))
         form = str(table.get("format", "")).casefold()
     if is_polymarket(table):
-        provider = replace(provider, list_url=with_both_versions(provider.list_url))
+        url = with_line_types(with_both_versions(provider.list_url), kinds)
+        provider = replace(provider, list_url=url)
     if form not in {"decimal", "american", "probability"}:
         raise ValueError(
             '`format` is "decimal" for odds like 2.50, "american" for +150, '
@@ -99,7 +111,29 @@ def parse_odds_source(table: object) -> OddsSource:
         _read(table, "books", _books_url, ""),
         _read(table, "depth", _depth, 200),
         is_polymarket(table),
+        kinds,
+        _parts(table, kinds),
     )
+
+
+def _parts(
+    table: Mapping[str, object], kinds: tuple[LineKind, ...]
+) -> dict[LineKind, dict[str, str]]:
+    parts = {}
+    for kind in LineKind:
+        name, needed = f"{kind}s", ("line", *SIDE_KEYS[kind])
+        given = table.get(name)
+        if is_polymarket(table):
+            if given is not None:
+                raise ValueError(f"remove `{name}`: Polymarket's lines are found without it")
+        elif given is not None or kind in kinds:
+            if not isinstance(given, dict) or given.keys() - {"updated"} != {*needed}:
+                raise ValueError(
+                    f"that line needs the table [matches.odds.{name}], with the pointers "
+                    f"{', '.join(needed)}, and perhaps `updated`"
+                )
+            parts[kind] = {key: read_pointer(pointer, key) for key, pointer in given.items()}
+    return parts
 
 
 def _leagues(table: Mapping[str, object], url: str) -> dict[str, str]:

@@ -3,7 +3,7 @@
 Its list of markets is cached for minutes, so that only names the teams and their token.
 """
 
-from collections.abc import Container, Sequence
+from collections.abc import Container, Mapping, Sequence
 from datetime import datetime
 from typing import Final
 
@@ -15,8 +15,10 @@ from quorumbook.cluster.services.markets.resolvers.json_fields import number_at,
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.source import JsonAddress
+from quorumbook.cluster.services.markets.sports.line_odds import LineOdds
 from quorumbook.cluster.services.markets.sports.list_entries import entries_at
-from quorumbook.cluster.services.markets.sports.odds_lines import BOOK_SPREAD_MAX, Line
+from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds
+from quorumbook.cluster.services.markets.sports.odds_formats import BOOK_SPREAD_MAX
 from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
@@ -37,12 +39,18 @@ class OutsideBooks:
         """By token: the levels, when they changed, and the highest timestamp so far."""
 
     async def priced(
-        self, lines: Sequence[Line], wanted: Container[str], asked_ns: int, notes: AnswerNotes
-    ) -> list[Line]:
-        """Return the lines, with chances if their token is wanted. Raises SourceFailedError."""
+        self,
+        all_odds: Sequence[MatchOdds],
+        wanted: Container[str],
+        asked_ns: int,
+        notes: AnswerNotes,
+    ) -> list[MatchOdds]:
+        """Return the odds, with chances if their token is wanted. Raises SourceFailedError."""
         provider = self._odds.provider
         books: dict[str, object] = {}
-        tokens = list(dict.fromkeys(one.token for one in lines if one.token in wanted))
+        named = [match.token for match in all_odds]
+        named += [line.token for match in all_odds for line in match.lines]
+        tokens = list(dict.fromkeys(token for token in named if token in wanted))
         address = JsonAddress(self._odds.books_url, "", headers=provider.headers)
         try:
             for first in range(0, len(tokens), _AT_ONCE):
@@ -52,10 +60,26 @@ class OutsideBooks:
         except SourceFailedError as error:
             raise type(error)(f"{provider.name}, asked for its books, {error}") from error
         self._seen = {token: one for token, one in self._seen.items() if token in wanted}
-        return [self.line_with(one, books.get(one.token), asked_ns) for one in lines]
+        return [
+            self.with_book(match, books.get(match.token), asked_ns)._replace(
+                lines=tuple(self._line(match, line, books, asked_ns) for line in match.lines)
+            )
+            for match in all_odds
+        ]
 
-    def line_with(self, line: Line, book: object, asked_ns: int) -> Line:
-        """Return a line with the chances of a book, or with the reason why it gives none."""
+    def _line(
+        self, match: MatchOdds, line: LineOdds, books: Mapping[str, object], asked_ns: int
+    ) -> LineOdds:
+        read = self.with_book(match._replace(token=line.token), books.get(line.token), asked_ns)
+        if read.fault:
+            return line._replace(fault=read.fault)
+        chances = read.chances[::-1] if line.is_reversed else read.chances
+        return line._replace(
+            chances=chances, width=read.width, updated_ns=read.updated_ns, fault=""
+        )
+
+    def with_book(self, prices: MatchOdds, book: object, asked_ns: int) -> MatchOdds:
+        """Return odds with the chances of a book, or with the reason why it gives none."""
         try:
             if book is None:
                 raise SourceFailedError("has given no order book for it")  # noqa: TRY301 - one text for all faults
@@ -63,20 +87,20 @@ class OutsideBooks:
             bid, ask = self._prices(bids, asks)
             stamp = time_in(text_at(book, "/timestamp"))
         except SourceFailedError as error:
-            return line._replace(fault=f"{self._odds.provider.name} {error}")
+            return prices._replace(fault=f"{self._odds.provider.name} {error}")
         # A book without a clear time counts as very old.
         stamp_ns = nanoseconds_of(stamp) if isinstance(stamp, datetime) and stamp.tzinfo else 1
-        before, changed_ns, newest_ns = self._seen.get(line.token, (None, 0, 0))
+        before, changed_ns, newest_ns = self._seen.get(prices.token, (None, 0, 0))
         if stamp_ns < newest_ns:
-            return line._replace(fault=f"{self._odds.provider.name} has sent an older order book")
+            return prices._replace(fault=f"{self._odds.provider.name} has sent an older order book")
         changed_ns = changed_ns if before == (bids, asks) else asked_ns
         # One timestamp from the future must not make all later books look old.
-        self._seen[line.token] = (bids, asks), changed_ns, max(newest_ns, min(stamp_ns, asked_ns))
+        self._seen[prices.token] = (bids, asks), changed_ns, max(newest_ns, min(stamp_ns, asked_ns))
         updated_ns = min(changed_ns, stamp_ns)
-        if asked_ns < line.starts_ns and asked_ns - updated_ns < _QUIET_NS:
+        if asked_ns < prices.starts_ns and asked_ns - updated_ns < _QUIET_NS:
             updated_ns = asked_ns
         middle = round((bid + ask) / 2, 6)
-        return line._replace(
+        return prices._replace(
             chances=(middle, 1 - middle), width=round(ask - bid, 6), updated_ns=updated_ns, fault=""
         )
 

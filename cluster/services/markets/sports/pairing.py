@@ -7,7 +7,7 @@ from typing import Final
 from unicodedata import combining, normalize
 
 from quorumbook.cluster.services.markets.model import HOUR_NS
-from quorumbook.cluster.services.markets.sports.fixture import AWAY, HOME, Fixture
+from quorumbook.cluster.services.markets.sports.fixture import Fixture
 from quorumbook.cluster.services.markets.sports.provider import Provider
 
 APART_MAX_NS: Final = 2 * HOUR_NS
@@ -34,8 +34,7 @@ def counterpart(
             if teams == wanted:
                 found.append(one)
             elif teams[::-1] == wanted:
-                result = {HOME: AWAY, AWAY: HOME}.get(one.result, one.result)
-                found.append(one._replace(teams=one.teams[::-1], result=result))
+                found.append(one.swapped())
     return min(found, key=lambda one: abs(one.starts_ns - fixture.starts_ns), default=None)
 
 

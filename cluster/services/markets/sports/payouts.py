@@ -2,9 +2,18 @@
 
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.runtime.catalogue.lines import Line, LineKind
 from quorumbook.cluster.services.markets.model import Match
+from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.safeguards import HALF
-from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Fixture, Status
+from quorumbook.cluster.services.markets.sports.fixture import (
+    AWAY,
+    DRAW,
+    HOME,
+    Fixture,
+    LineFacts,
+    Status,
+)
 from quorumbook.cluster.services.markets.sports.table import BOTH
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -21,7 +30,7 @@ class Payout(NamedTuple):
 
 def without_result(match: Match, reason: str) -> Payout:
     """Return the payout for a match that does not count."""
-    return Payout(_VOID[match.outcome], reason)
+    return Payout(HALF if match.line else _VOID[match.outcome], reason)
 
 
 def is_without_result(price: int) -> bool:
@@ -30,14 +39,24 @@ def is_without_result(price: int) -> bool:
 
 
 def payout(match: Match, fixture: Fixture, now_ns: int) -> Payout | None:
-    """Return the payout by a fixture that has the market's teams; None if that is still open."""
-    if fixture.status is Status.CANCELLED:
-        return without_result(match, "the match is cancelled")
+    """Return the payout by a fixture that has the market's teams; None if that is still open.
+
+    Raises SourceFailedError if the match is over, and the fixture cannot decide a line.
+    """
+    reason = ""
     is_waiting = fixture.status in {Status.UPCOMING, Status.POSTPONED}
-    if now_ns >= match.deadline_ns and (is_waiting or fixture.starts_ns > match.deadline_ns):
-        return without_result(match, "the match was not played by the deadline")
-    if not fixture.result:
+    if fixture.status is Status.CANCELLED:
+        reason = "the match is cancelled"
+    elif now_ns >= match.deadline_ns and (is_waiting or fixture.starts_ns > match.deadline_ns):
+        reason = "the match was not played by the deadline"
+    if not reason and not fixture.result:
         return None
+    if match.line and fixture.has_teams(match.teams):
+        # The provider may have swapped home and away since the match was listed.
+        is_swapped = fixture.teams[0].digest != match.teams[0]
+        return _of_line(match, match.line, fixture.swapped() if is_swapped else fixture, reason)
+    if reason:
+        return without_result(match, reason)
     if fixture.result == DRAW:
         price = HALF if match.outcome == BOTH else PRICE_SCALE * (match.outcome == DRAW)
         return Payout(price, "the match ended in a draw")
@@ -45,3 +64,30 @@ def payout(match: Match, fixture: Fixture, now_ns: int) -> Payout | None:
     # The provider may have swapped home and away since the match was listed.
     wins = (BOTH, HOME) if winner.digest == match.teams[0] else (AWAY,)
     return Payout(PRICE_SCALE * (match.outcome in wins), f"{winner.name} won")
+
+
+def _of_line(match: Match, line: Line, fixture: Fixture, unplayed: str) -> Payout:
+    """Return the payout of a line. `unplayed` is why the match does not count, if so."""
+    facts = fixture.for_lines
+    # A completed map stands, whatever became of the match.
+    needs_map = line.kind is LineKind.MAP and fixture.starts_ns <= match.deadline_ns
+    if unplayed and not needs_map:
+        return Payout(HALF, unplayed)
+    if facts.doubt:
+        raise SourceFailedError(facts.doubt)
+    if (wins := yes_wins(line, facts)) is None:
+        reason = "the map was not completed" if needs_map else "the match was forfeited"
+        return Payout(HALF, reason)
+    sides = line.sides(*(team.name for team in fixture.teams))
+    return Payout(PRICE_SCALE * wins, f"{sides[not wins]} won")
+
+
+def yes_wins(line: Line, facts: LineFacts) -> bool | None:
+    """Return whether YES has won a line; None if that was not played out."""
+    if line.kind is LineKind.MAP:
+        winner = facts.maps[int(line.number) - 1] if len(facts.maps) >= line.number else ""
+        return winner == HOME if winner in {HOME, AWAY} else None
+    if not facts.score:
+        return None
+    home, away = facts.score
+    return home + line.number > away if line.is_spread else home + away > line.number

@@ -4,12 +4,27 @@ This is in the program and not in the shipped files, because an upgrade does not
 operator's copies of them.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Final
 from urllib.parse import parse_qs, urlsplit
 
+from quorumbook.cluster.runtime.catalogue.lines import LineKind
+
 FIRST_VERSION: Final = "v1"
 VERSION_POINTER: Final = "/version"
+TYPE_POINTER: Final = "/sportsMarketType"
+GAME_POINTER: Final = "/events/0/gameId"
+LINE_TYPES: Final = {
+    LineKind.SPREAD: "spreads",
+    LineKind.TOTAL: "totals",
+    LineKind.MAP: "child_moneyline",
+}
+LINE_PRICES: Final = {
+    "yes": "/outcomePrices/0",
+    "no": "/outcomePrices/1",
+    "bid": "/bestBid",
+    "ask": "/bestAsk",
+}
 _TOKENS: Final = "/clobTokenIds/"
 
 
@@ -24,6 +39,13 @@ def with_both_versions(url: str) -> str:
     if "version" in parse_qs(urlsplit(url).query):
         return url
     return f"{url}{'&' if '?' in url else '?'}version=v1&version=v2"
+
+
+def with_line_types(url: str, kinds: Iterable[LineKind]) -> str:
+    """Return an address that also lists these lines, if it asks for certain types of markets."""
+    asked = parse_qs(urlsplit(url).query).get("sports_market_types")
+    missing = [LINE_TYPES[kind] for kind in kinds if asked and LINE_TYPES[kind] not in asked]
+    return url + "".join(f"&sports_market_types={name}" for name in missing)
 
 
 def token_pointer(pointer: str, version: str) -> str:

@@ -28,10 +28,13 @@ _NEEDED: Final = ("id", "starts", "status", "home", "away")
 ODDS: Final = ("home_odds", "away_odds", "draw_odds")
 WINNER_FLAGS: Final = ("home_winner", "away_winner")
 LIVE_SCORES: Final = ("home_live_score", "away_live_score")
+OF_LINES: Final = ("forfeit", "map_winner", "map_forfeit")
+"""These pointers decide only lines."""
+PANDASCORE_WINNER: Final = "/winner_id"
 _IDS: Final = ("home_id", "away_id")
 _OPTIONAL: Final = (
     *(*_IDS, "winner", *WINNER_FLAGS, "draw", "category", "league", "makes_up"),
-    *(*ODDS, *LIVE_SCORES, "clock", "period"),
+    *(*ODDS, *LIVE_SCORES, "clock", "period", "best_of", *OF_LINES),
 )
 _SCORES: Final = ("home_score", "away_score")
 _OTHER: Final = ("link", *_SCORES, *(one.value for one in Status))
@@ -98,6 +101,17 @@ class Provider:
         named += [f"scores {home} {away}" for home, away in self.scores]
         named += [] if self.has_draws else ["no draws"]
         return ", ".join([*named, f"second {self.second.identity}"] if self.second else named)
+
+    @property
+    def identity_for_lines(self) -> str:
+        """The further keys that decide a line."""
+        named = [f"{key} {self.pointers[key]}" for key in OF_LINES if key in self.pointers]
+        return ", ".join([*named, self.second.identity_for_lines] if self.second else named)
+
+    @property
+    def has_final_score(self) -> bool:
+        """Whether a score decides a match, or is checked against its winner."""
+        return bool(self.scores) or self.pointers.get("winner") == PANDASCORE_WINNER
 
     @property
     def variables(self) -> set[str]:
@@ -173,11 +187,13 @@ def parse_list(
         by_id_url="",
         headers=read_headers(table),
         page_size=page_size,
-        pointers={key: _pointer(table.get(key), key) for key in keys},
+        pointers={key: read_pointer(table.get(key), key) for key in keys},
         scores=(),
         statuses={},
         names=_words(table, "names"),
-        only={_pointer(at, "only"): one.casefold() for at, one in _words(table, "only").items()},
+        only={
+            read_pointer(at, "only"): one.casefold() for at, one in _words(table, "only").items()
+        },
         time_format=_time_format(str(table.get("time_format", ""))),
         zone=_zone(str(table.get("timezone", ""))),
     )
@@ -196,6 +212,9 @@ def _provider(table: Mapping[str, object], own_keys: Sequence[str]) -> Provider:
             raise ValueError(f"give both `{home}` and `{away}`, or neither")
     if table.keys() & ODDS and not table.keys() >= {*ODDS[:2]}:
         raise ValueError("give both `home_odds` and `away_odds`, or no odds")
+    for key in ("map_winner", "map_forfeit"):
+        if key in table and "{map}" not in found.pointers[key]:
+            raise ValueError(f"`{key}` needs {{map}}, which stands for the number of a map")
     scores, link = _scores(table), str(table.get("link", ""))
     if not table.keys() & {"winner", *WINNER_FLAGS} and (not scores or "draw" in table):
         raise ValueError(
@@ -242,7 +261,8 @@ def _zone(name: str) -> tzinfo | None:
         raise ValueError(f'`timezone`: {name!r} is no zone like "America/New_York"') from error
 
 
-def _pointer(pointer: object, key: str) -> str:
+def read_pointer(pointer: object, key: str) -> str:
+    """Return the value of a key that is a JSON pointer. Raises ValueError."""
     if not isinstance(pointer, str) or not (
         pointer.startswith("/") or (key, pointer) == ("list", "")
     ):
@@ -251,7 +271,7 @@ def _pointer(pointer: object, key: str) -> str:
 
 
 def _scores(table: Mapping[str, object]) -> tuple[tuple[str, str], ...]:
-    home, away = ([_pointer(one, key) for one in _several(table, key)] for key in _SCORES)
+    home, away = ([read_pointer(one, key) for one in _several(table, key)] for key in _SCORES)
     if len(home) != len(away):
         raise ValueError("`home_score` and `away_score` need the same number of pointers")
     return tuple(zip(home, away, strict=True))

@@ -14,7 +14,11 @@ from quorumbook.cluster.services.markets.resolvers.reading import (
 )
 from quorumbook.cluster.services.markets.sports.fixture import AWAY, DRAW, HOME, Team
 from quorumbook.cluster.services.markets.sports.football_scores import FootballScores, Score
-from quorumbook.cluster.services.markets.sports.provider import WINNER_FLAGS, Provider
+from quorumbook.cluster.services.markets.sports.provider import (
+    PANDASCORE_WINNER,
+    WINNER_FLAGS,
+    Provider,
+)
 
 _FOOTBALL: Final = re.compile(r"(.*/score)/(regularTime/home|fullTime/home|winner)")
 _KNOCKOUT: Final = re.compile(r"FINAL|THIRD_PLACE|LAST_\d|ROUND|PLAY_?OFF|QUALIFICATION")
@@ -39,24 +43,66 @@ def read_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> s
     return result
 
 
+def read_score(entry: object, provider: Provider, teams: tuple[Team, ...]) -> Score:
+    """Return the score that has decided a match with a result. Raises SourceFailedError."""
+    if football := _football(entry, provider):
+        _, scores, is_regular = football
+        return scores.exact_after_regular_time() if is_regular else scores.without_shoot_out()
+    score = _given_score(entry, provider)[1] if provider.scores else _maps_won(entry, teams)
+    if score is None:
+        raise ContradictionError("has a winner, but no score")
+    return score
+
+
+def is_pandascore(provider: Provider) -> bool:
+    """Return whether a provider has PandaScore's format."""
+    return not provider.scores and provider.pointers.get("winner") == PANDASCORE_WINNER
+
+
+def side_named(winner: str, teams: tuple[Team, ...]) -> str:
+    """Return the result that a team's name, its ID or a word means. Raises SourceFailedError."""
+    result = _result_named(winner, teams)
+    if winner and not result:
+        raise SourceFailedError(f"has the winner {winner!r}, who is not one of its teams")
+    return result
+
+
+def _result_named(winner: str, teams: tuple[Team, ...]) -> str:
+    named = [
+        side
+        for side, team in zip((HOME, AWAY), teams, strict=True)
+        if winner.casefold() in {team.name.casefold(), team.id.casefold()}
+    ]
+    return named[0] if len(named) == 1 else _RESULT_WORDS.get(winner.casefold(), "")
+
+
+def _football(entry: object, provider: Provider) -> tuple[str, FootballScores, bool] | None:
+    """Return where football-data.org's scores are, the scores, and whether regular time counts."""
+    pointer = provider.scores[0][0] if provider.scores else provider.pointers.get("winner", "")
+    found = _FOOTBALL.fullmatch(pointer)
+    fields = field_at(entry, found[1]) if found else None
+    if found and isinstance(fields, dict) and fields.keys() & {"fullTime", "regularTime"}:
+        return found[1], FootballScores(fields), found[2] == "regularTime/home"
+    return None
+
+
 def _agreed_result(entry: object, provider: Provider, teams: tuple[Team, ...]) -> str:
     found: dict[str, str] = {}
     """What each field says."""
-    pointer = provider.scores[0][0] if provider.scores else provider.pointers.get("winner", "")
-    football = _FOOTBALL.fullmatch(pointer)
-    fields = field_at(entry, football[1]) if football else None
-    if football and isinstance(fields, dict) and fields.keys() & {"fullTime", "regularTime"}:
-        if football[2] == "regularTime/home":
-            return FootballScores(fields).after_regular_time().result
-        found[f"{football[1]}/fullTime"] = FootballScores(fields).at_the_end().result
+    if football := _football(entry, provider):
+        pointer, scores, is_regular = football
+        if is_regular:
+            return scores.after_regular_time().result
+        found[f"{pointer}/fullTime"] = scores.at_the_end().result
     elif provider.scores:
-        found |= _by_scores(entry, provider)
+        name, score = _given_score(entry, provider)
+        found[name] = score.result if score else ""
     if "winner" in provider.pointers:
         found |= _by_winner(entry, provider, teams)
     if WINNER_FLAGS[0] in provider.pointers:
         found |= _by_flags(entry, provider, is_level=DRAW in found.values())
-    if pointer == "/winner_id":
-        found |= _by_maps(entry, teams)
+    if is_pandascore(provider) and (maps := _maps_won(entry, teams)):
+        found["/results"] = maps.result
     result, *others = set(found.values())
     if others or not result:
         said = ", ".join(f"{name} says {one or 'nothing'}" for name, one in found.items())
@@ -74,7 +120,8 @@ def may_go_on(entry: object) -> bool:
     return False
 
 
-def _by_scores(entry: object, provider: Provider) -> dict[str, str]:
+def _given_score(entry: object, provider: Provider) -> tuple[str, Score | None]:
+    """Return the pointers that count, and their score."""
     scores: list[str] = []
     for pair in provider.scores:
         try:
@@ -86,23 +133,15 @@ def _by_scores(entry: object, provider: Provider) -> dict[str, str]:
             break  # Also if it is null: the next pair is another score, as after extra time.
     if all(scores) and not all(one.isdecimal() for one in scores):
         raise SourceFailedError(f"has no whole numbers at {' and '.join(pair)}")
-    return {" with ".join(pair): Score(*map(int, scores)).result if all(scores) else ""}
+    return " with ".join(pair), Score(*map(int, scores)) if all(scores) else None
 
 
 def _by_winner(entry: object, provider: Provider, teams: tuple[Team, ...]) -> dict[str, str]:
     pointers = provider.pointers
     winner = text_if_any(entry, pointers["winner"])
-    named = [
-        side
-        for side, team in zip((HOME, AWAY), teams, strict=True)
-        if winner.casefold() in {team.name.casefold(), team.id.casefold()}
-    ]
-    result = named[0] if len(named) == 1 else _RESULT_WORDS.get(winner.casefold(), "")
     if "draw" in pointers and text_at(entry, pointers["draw"]).casefold() in {"true", "1"}:
-        return {pointers["draw"]: DRAW, pointers["winner"]: result or DRAW}
-    if winner and not result:
-        raise SourceFailedError(f"has the winner {winner!r}, who is not one of its teams")
-    return {pointers["winner"]: result}
+        return {pointers["draw"]: DRAW, pointers["winner"]: _result_named(winner, teams) or DRAW}
+    return {pointers["winner"]: side_named(winner, teams)}
 
 
 def _by_flags(entry: object, provider: Provider, *, is_level: bool) -> dict[str, str]:
@@ -121,7 +160,7 @@ def _by_flags(entry: object, provider: Provider, *, is_level: bool) -> dict[str,
     return found | {name: DRAW if is_draw else ""}
 
 
-def _by_maps(entry: object, teams: tuple[Team, ...]) -> dict[str, str]:
+def _maps_won(entry: object, teams: tuple[Team, ...]) -> Score | None:
     """Return what PandaScore's `results` say. After a forfeit, or at 0:0, they say nothing."""
     rows = entry.get("results") if isinstance(entry, dict) and not entry.get("forfeit") else None
     won = {
@@ -131,5 +170,5 @@ def _by_maps(entry: object, teams: tuple[Team, ...]) -> dict[str, str]:
     }
     maps = [won.get(one.id, "") for one in teams]
     if maps == ["0", "0"] or not all(re.fullmatch(r"\d{1,9}", one) for one in maps):
-        return {}
-    return {"/results": Score(*map(int, maps)).result}
+        return None
+    return Score(*map(int, maps))

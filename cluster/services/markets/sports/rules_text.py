@@ -5,6 +5,7 @@ They name no team, because providers change how they write a name.
 
 from typing import Final, NamedTuple
 
+from quorumbook.cluster.runtime.catalogue.lines import Line, LineKind
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.markets.model import Match
 from quorumbook.cluster.services.markets.safeguards import span_words
@@ -42,12 +43,50 @@ def rules_text(table: TableTerms, match: Match, *, has_two_sides: bool) -> str:
     ).strip()
     if has_two_sides and not match.has_old_wording:
         result = f"{_SIDES} {result}"
+    not_played = _not_played(table, void)
+    if line := match.line:
+        result = _line_result(table, match, line)
+        not_played += _line_not_played(provider, line)
     corrections = (
         "If the source corrects the result before the payout, the new result counts. A "
         f"correction in the last {span_words(table.last_reading_ns)} before the payout "
         "may be too late, and so may one while the source cannot be read. A payout is final."
     )
-    return "\n\n".join((result, _times(table, match), _not_played(table, void), corrections))
+    return "\n\n".join((result, _times(table, match), not_played, corrections))
+
+
+def _line_result(table: TableTerms, match: Match, line: Line) -> str:
+    least, provider = int(abs(line.number)) + 1, table.provider
+    end = f"once {provider.name} shows its match {match.id} as finished."
+    if line.kind is LineKind.MAP:
+        return f"{_SIDES} The team that has won map {line.number} wins, {end}"
+    if line.kind is LineKind.TOTAL:
+        wins = (
+            f"YES is Over, and NO is Under. Over wins if both scores add up to {least} or more, "
+            "and Under wins otherwise."
+        )
+    elif line.number < 0:
+        wins = (
+            f"{_SIDES} YES wins if the home team leads by {least} or more, and NO wins otherwise."
+        )
+    else:
+        wins = (
+            f"{_SIDES} NO wins if the away team leads by {least} or more, and YES wins otherwise."
+        )
+    unit = " A team's score is the number of maps that it has won." * (
+        "best_of" in provider.pointers
+    )
+    return f"{wins} The score that decides the match counts, {end}{unit} {table.added}".strip()
+
+
+def _line_not_played(provider: Provider, line: Line) -> str:
+    if line.kind is LineKind.MAP:
+        return (
+            " If this map is not completed, both sides pay 0.50. A completed map counts even if "
+            "the match is abandoned later."
+        )
+    forfeit = " If the source shows the match as forfeited, both sides pay 0.50."
+    return forfeit if "forfeit" in provider.pointers else ""
 
 
 def _times(table: TableTerms, match: Match) -> str:

@@ -5,6 +5,7 @@ import time
 from itertools import product
 from typing import Final
 
+from quorumbook.cluster.runtime.catalogue.lines import Line
 from quorumbook.cluster.runtime.catalogue.team_names import names_digest
 from quorumbook.cluster.services.markets.model import HOUR_NS, Match
 from quorumbook.cluster.services.markets.resolvers.reading import (
@@ -17,6 +18,7 @@ from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixture_requests import fixtures_around
 from quorumbook.cluster.services.markets.sports.pairing import counterpart, not_paired, spellings
+from quorumbook.cluster.services.markets.sports.payouts import yes_wins
 from quorumbook.cluster.services.markets.sports.table import Matches
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -36,13 +38,15 @@ class SecondProvider:
         """When each day was asked for, and its matches or the failure."""
         self._turn = asyncio.Lock()
 
-    async def lacks(self, fixture: Fixture) -> str:
-        """Return why this provider could not confirm a match; "" if it lists it."""
+    async def verify_listed(self, fixture: Fixture) -> None:
+        """Raise ContradictionError if this provider could not confirm a match."""
         others = await self._around(fixture)
-        if counterpart(fixture, self._second, others):
-            return ""
-        faults = [one.fault for one in others if one.fault]
-        return "; ".join([not_paired(fixture, self._second), *faults[:1]])
+        if not counterpart(fixture, self._second, others):
+            raise self._lack(fixture, others)
+
+    def _lack(self, fixture: Fixture, others: list[Fixture]) -> ContradictionError:
+        faults = [other.fault for other in others if other.fault]
+        return ContradictionError("; ".join([not_paired(fixture, self._second), *faults[:1]]))
 
     async def as_listed(self, match: Match, fixture: Fixture) -> Fixture:
         """Return a result with the start by which to find it here. Raises ContradictionError.
@@ -69,10 +73,13 @@ class SecondProvider:
             raise ContradictionError(f"{about} as played too long before its listed start")
         return fixture
 
-    async def confirm(self, fixture: Fixture, *, is_past_deadline: bool) -> None:
+    async def confirm(
+        self, fixture: Fixture, line: Line | None = None, *, is_past_deadline: bool
+    ) -> None:
         """Raise ContradictionError or NotYetError unless both have the same result, or none.
 
-        Until the deadline, a match may still be played unless both have cancelled it.
+        Until the deadline, a match may still be played unless both have cancelled it. A `line` is
+        for the teams in the order of `fixture`, and must have the same result too.
         """
         others = await self._around(fixture)
         other = counterpart(fixture, self._second, others)
@@ -81,7 +88,7 @@ class SecondProvider:
             other = counterpart(fixture, self._second, others, _DAY_NS // 2)
         if other is None:
             if fixture.result or not is_past_deadline:
-                raise ContradictionError(await self.lacks(fixture))
+                raise self._lack(fixture, others)
         elif other.ends_before_start(time.time_ns()):
             raise NotYetError
         elif other.doubt:
@@ -95,6 +102,13 @@ class SecondProvider:
                 f"the sources differ on match {fixture.id}: {self._first.name} says "
                 f"{fixture.result or fixture.status.value}, and {self._second.name} says "
                 f"{other.result or other.status.value}"
+            )
+        elif line and other.for_lines.doubt:
+            raise ContradictionError(other.for_lines.doubt)
+        elif line and yes_wins(line, other.for_lines) != yes_wins(line, fixture.for_lines):
+            raise ContradictionError(
+                f"{self._first.name} and {self._second.name} differ on the {line.kind} of match "
+                f"{fixture.id}"
             )
 
     async def _around(self, fixture: Fixture) -> list[Fixture]:

@@ -3,6 +3,8 @@
 The names in the log say all that resolving needs. The event `football #537785` has the provider's
 ID. Its market `movable:home 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b` has the outcome, the deadline,
 and a digest of each team's ID; `team_names.py` says what follows. The names never change.
+
+The lines of that match are the independent markets of a second event, `football #537785/lines`.
 """
 
 import re
@@ -11,7 +13,14 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
-from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET, match_titles, names_digest
+from quorumbook.cluster.runtime.catalogue.lines import Line, LineKind
+from quorumbook.cluster.runtime.catalogue.team_names import (
+    MATCH_EVENT,
+    MATCH_MARKET,
+    match_sides,
+    match_title,
+    names_digest,
+)
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
 from quorumbook.cluster.services.markets import cells
@@ -31,10 +40,10 @@ from quorumbook.cluster.services.markets.sports.fixture import (
     AWAY,
     DRAW,
     HOME,
-    ID_PATTERN,
     Fixture,
     Status,
 )
+from quorumbook.cluster.services.markets.sports.line_settings import LineSettings, parse_lines
 from quorumbook.cluster.services.markets.sports.odds_source import OddsSource, parse_odds_source
 from quorumbook.cluster.services.markets.sports.provider import Provider, parse_provider
 from quorumbook.cluster.services.markets.sports.rules_text import TableTerms, rules_text
@@ -49,14 +58,17 @@ _DAY_NS: Final = 24 * HOUR_NS
 _MOST: Final = 100
 _MOST_MAX: Final = 2_000
 _NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,19}")
-_EVENT_NAME: Final = re.compile(rf"(\S+) #({ID_PATTERN})(?:/([2-9]))?")
 LISTINGS_MAX: Final = 9
 _PERCENT: Final = 100
+_NAME_WITH_LINES_MAX: Final = 14
+"""With the longest ID, the name of the lines' event then still fits into the log."""
+_LINE_CHALLENGE_NS: Final = 3 * HOUR_NS
+"""Providers correct a score more often than a winner, in recordings after up to 149 minutes."""
 
 
 def is_match(event: str, market: str) -> bool:
     """Return whether these names in the log are those that a table of matches gives."""
-    return bool(_EVENT_NAME.fullmatch(event) and MATCH_MARKET.fullmatch(market))
+    return bool(MATCH_EVENT.fullmatch(event) and MATCH_MARKET.fullmatch(market))
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +90,8 @@ class Matches:
     place: Place = field(default_factory=Place, compare=False)
     odds: OddsSource | None = None
     """The outside odds that the maker follows."""
+    lines: LineSettings = field(default_factory=LineSettings)
+    line_challenge_ns: int = _LINE_CHALLENGE_NS
 
     @property
     def variables(self) -> set[str]:
@@ -97,14 +111,11 @@ class Matches:
         """How long after the deadline two providers may differ: a match may start just before."""
         return min(self.wait_ns, _DAY_NS)
 
-    @property
-    def odds_conflict(self) -> str:
-        """Why its outside odds never count; "" if they do."""
-        if self.odds is None:
-            return ""
+    def verify_odds(self) -> None:
+        """Raise OtherRulesError if its outside odds never count."""
+        assert self.odds is not None
         draws = "market" if self.has_draw_market else "half" if self.provider.has_draws else "none"
-        has_draw_odds = "draw_odds" in self.odds.provider.pointers
-        return self.odds.pays.conflict(draws, has_draw_odds=has_draw_odds)
+        self.odds.pays.verify_draws(draws, has_draw_odds="draw_odds" in self.odds.provider.pointers)
 
     @property
     def has_odds(self) -> bool:
@@ -131,7 +142,7 @@ class Matches:
 
     def event_named(self, name: str, market: str) -> EventPlan | None:
         """Return the event with these names in the log, without titles, if it is of this table."""
-        event, found = _EVENT_NAME.fullmatch(name), MATCH_MARKET.fullmatch(market)
+        event, found = MATCH_EVENT.fullmatch(name), MATCH_MARKET.fullmatch(market)
         if event is None or found is None or event[1] != self.name:
             return None
         try:
@@ -149,18 +160,32 @@ class Matches:
             chances=divmod(int(found["odds"]), _PERCENT) if found["odds"] else (),
             listing=int(event[3] or 1),
         )
+        if match.event_name != name or (match.line and (match.chances or not match.names_digest)):
+            return None
         if 0 in match.chances or sum(match.chances) + (match.outcome != BOTH) > _PERCENT:
             return None
         plan = self.event_of(match)
         return plan if any(one.name == market for one in plan.markets) else None
 
+    def line_event(self, match: Match, line: Line, fixture: Fixture) -> EventPlan:
+        """Return the event of a listed match's lines, with one of them."""
+        names = {team.digest: team.name for team in fixture.teams}  # One may be respelled by now.
+        digest = names_digest(*(names[team] for team in match.teams))
+        own = replace(match, outcome=line.code, chances=(), names_digest=digest)
+        return self.event_of(own, fixture)
+
     def event_of(self, match: Match, fixture: Fixture | None = None) -> EventPlan:
-        """Return the event of which `match` is one market, with the titles from a fixture."""
+        """Return the event of which `match` is one market, with the titles from a fixture.
+
+        Lines come one by one, so the plan of their event has only that market.
+        """
         named = {one.digest: one.name for one in fixture.teams} if fixture else {}
         home, away = (named.get(one, one) for one in match.teams)
-        titles, match = match_titles(home, away), replace(match, names=(home, away))
+        match = replace(match, names=(home, away))
+        if match.line:
+            match = replace(match, rule=f"{self.rule}, lines {self.provider.identity_for_lines}")
         category = (fixture and fixture.category) or self.texts.category
-        is_one = match.outcome == BOTH
+        is_one = match.outcome not in {HOME, DRAW, AWAY}
         spans = last_reading_ns(self.poll_ns), self.agree_within_ns
         rules = rules_text(
             TableTerms(self.provider, self.texts.rules, *spans), match, has_two_sides=is_one
@@ -171,22 +196,28 @@ class Matches:
         markets = tuple(
             MarketPlan(
                 f"{MOVABLE_PREFIX.decode()}{outcome} {end}",
-                titles[outcome],
+                match_title(home, away, outcome),
                 self._terms(match, outcome),
                 closes_ns=match.deadline_ns,
                 starts_ns=fixture.starts_ns
                 if fixture and fixture.starts_ns < match.deadline_ns
                 else 0,
                 texts=texts,
-                match=replace(match, outcome=outcome, sides=(home, away) if is_one else ()),
+                match=replace(match, outcome=outcome, sides=match_sides(home, away, outcome)),
                 place=self.place,
             )
-            for outcome in ((BOTH,) if is_one else (HOME, DRAW, AWAY))
+            for outcome in ((match.outcome,) if is_one else (HOME, DRAW, AWAY))
         )
-        return EventPlan(match.event_name, titles[BOTH], not is_one, markets, texts)
+        texts = replace(texts, rules="") if match.line else texts
+        return EventPlan(match.event_name, match_title(home, away), not is_one, markets, texts)
 
     def _terms(self, match: Match, outcome: str) -> Terms:
         """Return the terms with the maker's first price. It stays away if the odds are missing."""
+        if line := match.line:
+            # A stolen creator's key can name any line. Only odds or the file may price one.
+            is_priced = self.odds is not None or (line in self.lines.fixed and not self.has_odds)
+            liquidity = self.terms.liquidity if is_priced else 0
+            return replace(self.terms, liquidity=liquidity, challenge_ns=self.line_challenge_ns)
         if not match.chances:
             return replace(self.terms, liquidity=0) if self.has_odds else self.terms
         home, away = (one * PRICE_SCALE // _PERCENT for one in match.chances)
@@ -229,6 +260,12 @@ def read_matches(row: Row) -> Matches:
         raise error("source", f'{reason}: add the scores or `draw`, or write draws = "none"')
     if has_draw_market and provider.pointers.keys() & {"home_odds", "draw_odds"} == {"home_odds"}:
         raise error("source", "Draw has a market, so give `draw_odds` too")
+    lines = _read_lines(row, provider)
+    line_challenge_ns = row.read(
+        "line_challenge", _read_span, max(_LINE_CHALLENGE_NS, terms.challenge_ns)
+    )
+    if line_challenge_ns < terms.challenge_ns:
+        raise error("line_challenge", "it is shorter than `challenge`")
     return Matches(
         name,
         provider,
@@ -240,15 +277,32 @@ def read_matches(row: Row) -> Matches:
         terms,
         replace(plain.texts(), source=provider.name, source_url=provider.link),
         row.place,
-        _read_odds(row, draws, provider),
+        _read_odds(row, draws, provider, lines.kinds),
+        lines,
+        line_challenge_ns,
     )
 
 
-def _read_odds(row: Row, draws: str, provider: Provider) -> OddsSource | None:
+def _read_lines(row: Row, provider: Provider) -> LineSettings:
+    try:
+        lines = parse_lines(row.values.get("lines", []), provider)
+    except ValueError as cause:
+        raise row.place.error("lines", str(cause)) from cause
+    if lines.kinds and len(row.title("name")) > _NAME_WITH_LINES_MAX:
+        raise row.place.error("name", f"with `lines`, it has up to {_NAME_WITH_LINES_MAX} letters")
+    for kind in () if "odds" in row.values else lines.from_odds:
+        fixed = ', or write its number, as in "total 2.5"' * (kind is LineKind.TOTAL)
+        raise row.place.error("lines", f"the odds choose the {kind}: add [matches.odds]{fixed}")
+    return lines
+
+
+def _read_odds(
+    row: Row, draws: str, provider: Provider, kinds: tuple[LineKind, ...]
+) -> OddsSource | None:
     if "odds" not in row.values:
         return None
     try:
-        odds = parse_odds_source(row.values["odds"])
+        odds = parse_odds_source(row.values["odds"], kinds)
     except ValueError as cause:
         raise row.place.error("odds", str(cause)) from cause
     if draws == "market" and "draw_odds" not in odds.provider.pointers:

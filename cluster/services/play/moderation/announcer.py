@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client import Client
+from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX
 from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     last_requests,
     requests_about,
@@ -153,7 +154,8 @@ class Announcer:
                 continue
             question = await read_question(self._client, self._store, event)
             if 0 not in last and any(one.state == MarketState.OPEN for one in question.markets):
-                yield Message(f"New question: {question.title}", number)
+                if not event.name.endswith(LINES_SUFFIX):  # Its match has been announced.
+                    yield Message(f"New question: {question.title}", number)
                 last[0] = "open"
             for part in question.parts() if question.markets else ():
                 news, market = await self._result(part), part.markets[0].number

@@ -2,6 +2,9 @@
 
 An action starts again after a crash. So it reads from the exchange what is left to do, and saves
 beforehand whatever it could not read again.
+
+The requests are also the public record of what moderators do, so no second table can disagree with
+what was done.
 """
 
 from collections.abc import Awaitable, Callable, Mapping

@@ -31,7 +31,7 @@ class ClaimerMetrics:
         return self._status.trouble or (self._relayer.status.trouble if self._relayer else "")
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         now, budget = self._status, self._budget
         yield from gauges(
             PREFIX,
@@ -62,6 +62,7 @@ class ClaimerMetrics:
             PREFIX,
             ("claims", "Claims in a block", "outcome", now.claims),
             ("paid_micro_usdc", "Paid to owners", now.paid),
+            ("gas_spent_eth", "ETH spent on claims and relays", now.reserve.spent_wei / _WEI),
         )
         if self._relayer is not None:
             yield from _of_relayer(self._relayer)

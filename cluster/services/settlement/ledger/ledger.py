@@ -16,6 +16,7 @@ from quorumbook.cluster.runtime.chain.vault_chain import (
     EXIT_REQUESTED,
     KEY_BOUND,
     RETURNED,
+    ROOT_VERSION,
     Entry,
     Header,
     RefusedError,
@@ -228,7 +229,8 @@ class Ledger:
 
     def _apply(self, payload: Payload) -> Totals:
         self.pools.begin(payload.begun)
-        locked = self.pools.move(payload.moved, len(self.owners))
+        prices = payload.prices if self._version >= ROOT_VERSION else None
+        locked = self.pools.move(payload.moved, len(self.owners), prices)
         self.pools.settle(payload.prices)
         paid = self.pools.pay_out(payload.payouts)
         cash, _ = self.balances.apply(CASH, payload.cash, len(self.owners))

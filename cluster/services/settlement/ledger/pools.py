@@ -67,22 +67,43 @@ class Pools:
                 self._undo.put(self.markets, market, Market(last_pool))
             self._undo.put(self.pools, last_pool, Pool(begun.resolve_by, begun.markets))
 
-    def move(self, section: tuple[PoolMoved, ...], accounts: int) -> int:
-        """Change positions; return by how much the locked collateral grew, in micro-USDC."""
+    def move(self, section: tuple[PoolMoved, ...], accounts: int, prices: Amounts | None) -> int:
+        """Change positions; return by how much the locked collateral grew, in micro-USDC.
+
+        `prices` are those that the same piece makes final. They are None for a vault that executes
+        batches itself, and so demands a set in every market.
+        """
+        losing = None if prices is None else {market for market, price in prices if price == 0}
         last = growth = 0
         for moved in section:
             if moved.pool <= last:
                 raise RefusedError("BadMarket")
             last = moved.pool
-            growth += self._move_pool(moved, accounts)
+            growth += self._move_pool(moved, accounts, losing)
         return growth
 
-    def _move_pool(self, moved: PoolMoved, accounts: int) -> int:
+    def _lost(self, pool: Pool, losing: set[int] | None) -> set[int]:
+        """Return the outcomes of an event whose price is 0, or becomes 0 in this piece.
+
+        Their longs get nothing, and their shorts are locked in full. So they need no sets.
+        """
+        if losing is None or len(pool.markets) == 1:
+            return set()
+        return {
+            market for market in pool.markets if market in losing or self.markets[market].price == 0
+        }
+
+    def _move_pool(self, moved: PoolMoved, accounts: int, losing: set[int] | None) -> int:
         pool = self.pools.get(moved.pool, Pool(0, ()))
-        named = len(moved.markets)
-        if named == 0:
+        lost = self._lost(pool, losing) if moved.sets or losing else set()
+        remaining = len(pool.markets) - len(lost)
+        named = sum(market.market not in lost for market in moved.markets)
+        if not moved.markets:
             raise RefusedError("BadSets")
-        if moved.sets != 0 and (named != len(pool.markets) or named == 1 or pool.settled != 0):
+        has_price = pool.settled != 0 if losing is None else pool.price_sum != 0
+        if moved.sets != 0 and (
+            named != remaining or named == 0 or len(pool.markets) == 1 or has_price
+        ):
             raise RefusedError("BadSets")
         shorter = last = 0
         for market in moved.markets:
@@ -90,7 +111,8 @@ class Pools:
             if market.market <= last or known is None or known.pool != moved.pool:
                 raise RefusedError("BadMarket")
             last = market.market
-            shorter += self._move_market(market, moved.sets, accounts)
+            balance = None if market.market in lost else moved.sets
+            shorter += self._move_market(market, balance, accounts)
         growth = (moved.sets + shorter) * PRICE_SCALE
         sets = pool.sets + moved.sets
         if not LANE_MIN <= sets <= LANE_MAX:
@@ -100,13 +122,13 @@ class Pools:
         self._undo.put(self.pools, moved.pool, pool)
         return growth
 
-    def _move_market(self, moved: MarketMoved, sets: int, accounts: int) -> int:
+    def _move_market(self, moved: MarketMoved, sets: int | None, accounts: int) -> int:
         if self.markets[moved.market].price is not None:
             raise RefusedError("MarketSettled")
         if not moved.lots:
             raise RefusedError("BadMarket")
         total, shorter = self._books.apply(moved.market, moved.lots, accounts)
-        if total != sets:
+        if sets is not None and total != sets:
             raise RefusedError("PositionsUnbalanced")
         return shorter
 

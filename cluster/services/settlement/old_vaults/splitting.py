@@ -1,4 +1,8 @@
-"""Has a batch settle that needs more gas than a transaction may have."""
+"""Has a batch settle that needs more gas than a transaction may have.
+
+The parts keep the batch's number and digest. Two smaller batches in its place would not do, because
+its signatures stay valid.
+"""
 
 from collections.abc import Sequence
 from copy import deepcopy

@@ -28,7 +28,7 @@ from quorumbook.contracts import deploy
 from quorumbook.contracts.providers.comparison import BEHIND_MAX
 
 _PROVIDERS: Final = "providers"
-_PAGE: Final = "docs/exchange/chain-providers.md"
+_PAGE: Final = "docs/operate/settlement.md"
 _NAME_THREE: Final = f"name three providers of different companies: {_PAGE}"
 _DAYS_LEAST: Final = 3
 
@@ -110,7 +110,7 @@ def check_payments(
             yield from _token(found)
             yield from _guardian(found)
             for text in version_doubts(found.web3, found.version):
-                yield Finding("vault's version", "warning", text, "see docs/exchange/old-vaults.md")
+                yield Finding("vault's version", "warning", text, "see docs/operate/old-vaults.md")
             for name, address in senders.items():
                 reserve, eth = GasReserve(), found.web3.eth
                 reserve.note(wei := eth.get_balance(deploy.address(address)), eth.gas_price)

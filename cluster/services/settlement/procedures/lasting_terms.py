@@ -63,7 +63,7 @@ def version_doubts(web3: Web3, version: int) -> Iterator[str]:
     """Yield a warning about an old version of the vault, unless the chain is for development."""
     weakness = contract_of(version).weakness
     if weakness and web3.eth.chain_id not in deploy.DEVELOPMENT_CHAINS:
-        yield f"version {version} of the vault {weakness}: see docs/exchange/old-vaults.md"
+        yield f"version {version} of the vault {weakness}: see docs/operate/old-vaults.md"
 
 
 def check_binding(

@@ -1,4 +1,8 @@
-"""Sends a frozen vault the transactions that pay its owners. The sender only pays the gas."""
+"""Sends a frozen vault the transactions that pay its owners. The sender only pays the gas.
+
+It keeps no journal, so a second run, a second volunteer and owners who leave by themselves cannot
+cause a double payment.
+"""
 
 from collections import Counter
 from collections.abc import Sequence

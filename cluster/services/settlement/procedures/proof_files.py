@@ -7,6 +7,8 @@
 
 VAULT is the start of the vault's address. The vault checks each proof, so nobody has to trust the
 files. cluster/web/page/way-out/proofs.ts reads them.
+
+They are data and not scripts, so that a stranger's files run no code beside the wallet.
 """
 
 from collections import defaultdict

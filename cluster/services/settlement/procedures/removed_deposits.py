@@ -2,6 +2,9 @@
 
 The vault accepts a batch only if its inbox hash is the vault's at the same entry. An entry's hash
 is written once. So another hash in a final block means that the batch can never settle.
+
+Each batch is forgotten only by such a proof of its own. Otherwise a thief could have one dead batch
+signed, and so erase the record of later valid ones.
 """
 
 from collections.abc import Iterator

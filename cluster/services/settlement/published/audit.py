@@ -44,6 +44,10 @@ _BEHIND_MAX: Final = 6
 """Updates in a row. Then the higher block may have been a lie, which must not end the audit."""
 
 
+class _NotCoveredError(Exception):
+    """The vault has other USDC than it owes."""
+
+
 class Finding(NamedTuple):
     """A check that has failed."""
 
@@ -152,8 +156,11 @@ class Audit:
         if funds.last_batch != (self._last.continued_as if self._last else bytes(32)):
             raise ChangedError("the vault's last batch has changed while it was read. Try again")
         if is_new:
-            reason = await self._lack_of_cover(funds)
-            self._uncovered = Finding(NOT_COVERED, funds.sequence, reason) if reason else None
+            try:
+                await self._verify_cover(funds)
+                self._uncovered = None
+            except _NotCoveredError as error:
+                self._uncovered = Finding(NOT_COVERED, funds.sequence, str(error))
         self.funds = funds
 
     async def _start(self, funds: "Funds") -> None:
@@ -230,7 +237,7 @@ class Audit:
             check_root(tree, batch)
             self._tree = tree
             self._check_exits(tree.state, batch)
-            if self._withdrawn is None:  # `_lack_of_cover` compares it with the vault.
+            if self._withdrawn is None:  # `_verify_cover` compares it with the vault.
                 self._withdrawn = -_held_less_credits(tree.state)
             self._solvency.check(tree.state, self._credits.by_account, self._withdrawn, difference)
             if batch.payload.accounts != len(tree.state.accounts):
@@ -253,18 +260,21 @@ class Audit:
     def _fail(self, kind: str, batch: PublishedBatch, reason: object) -> None:
         self._failed.setdefault(kind, (Finding(kind, batch.sequence, str(reason)), batch.digest))
 
-    async def _lack_of_cover(self, funds: "Funds") -> str:
-        """Return why the vault's USDC does not match what it owes; "" if it does."""
+    async def _verify_cover(self, funds: "Funds") -> None:
+        """Raise _NotCoveredError unless the vault's USDC matches what it owes."""
         if funds.held < funds.owed:
-            return f"the vault holds {funds.held} micro-USDC, and its totals are {funds.owed}"
+            raise _NotCoveredError(
+                f"the vault holds {funds.held} micro-USDC, and its totals are {funds.owed}"
+            )
         if self._tree is None or funds.frozen:  # Payments of a frozen vault are in no batch.
-            return ""
+            return
         later = [credit_of(one) async for one in self._credits.later(self._chain, funds.entries)]
         owed = _held_less_credits(self._tree.state) + self._credits.by_account.total() + sum(later)
         if owed != funds.owed - funds.pending:
             kept = funds.owed - funds.pending
-            return f"accounts and pools have {owed} micro-USDC, and the vault keeps {kept} for them"
-        return ""
+            raise _NotCoveredError(
+                f"accounts and pools have {owed} micro-USDC, and the vault keeps {kept} for them"
+            )
 
 
 def _held_less_credits(state: State) -> int:

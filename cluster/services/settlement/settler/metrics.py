@@ -97,6 +97,11 @@ class SettlerMetrics(Collector):
             PREFIX,
             ("sent", "Batches that this settler has sent", settler.submitter.sent),
             (
+                "gas_spent_eth",
+                "ETH that the sender has spent",
+                settler.checks.reserve.spent_wei / 10**18,
+            ),
+            (
                 "published_bytes",
                 "Size of the chunks that this settler has sent",
                 settler.submitter.published_bytes,

@@ -92,9 +92,11 @@ async def _run(config: SettlerConfig, node: NodeConfig, exporter: TraceExporter 
 
 
 def _check_deposits(config: SettlerConfig, chain: Web3Chain) -> None:
-    obstacle = fast_deposits.obstacle(config.chain.chain_id, chain.inbox.opinions)
-    if config.chain.deposits == "fast" and obstacle:
-        raise ConfigError("chain.deposits", obstacle)
+    if config.chain.deposits == "fast":
+        try:
+            fast_deposits.require_possible(config.chain.chain_id, chain.inbox.opinions)
+        except ValueError as error:
+            raise ConfigError("chain.deposits", str(error)) from None
 
 
 def _warn_unless_freeze_halts(config: SettlerConfig) -> None:

@@ -72,6 +72,11 @@ class Admission:
         """Whether anybody can be refused."""
         return self._has_settings or self.breaks.may_exist
 
+    @property
+    def blocks_origins(self) -> bool:
+        """Whether a country or a network can be refused."""
+        return bool(self._places) or self.block_list is not None
+
     async def run(self) -> None:
         """Follow the list, acceptances and breaks, for as long as the process runs."""
         parts = [one.run() for one in (self.terms, self.block_list) if one is not None]

@@ -2,6 +2,9 @@
 
 A vault is usually frozen because its settlers are dead, and those halt nothing. So the web process
 asks the chain itself. It does so only while it has requests, because providers count calls.
+
+Only the chain makes the API say "frozen", because a halt has many causes. Providers of two
+companies must agree, or one could tell users to leave.
 """
 
 import asyncio

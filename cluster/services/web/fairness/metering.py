@@ -2,6 +2,9 @@
 
 A task runs in steps, from one `await` that waits to the next. `Meter.run` reads the thread's
 processor clock around each step, so waiting costs a client nothing.
+
+Fixed weights for routes would not do: the cost depends on the input and the data, and a new route
+would be forgotten.
 """
 
 import asyncio

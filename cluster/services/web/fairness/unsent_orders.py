@@ -2,6 +2,9 @@
 
 Orders wait in queues that cancels skip. Without this, "cancel all" could be answered, and an order
 from before it could enter the book afterwards.
+
+A cancel waits only half a second for them, and then has them refused. Otherwise a runaway bot could
+not be stopped.
 """
 
 import asyncio

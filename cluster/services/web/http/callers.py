@@ -41,3 +41,10 @@ class Caller:
     """Of the approval under which it trades; above 0 for an API key with a budget of its own."""
     is_sealed: bool = False
     """Whether a login's token proves that nobody has changed its row."""
+    reader_key: bytes = b""
+    """Of a login of support or finance: the public key that has the role `reader`."""
+
+    @property
+    def sees_everything(self) -> bool:
+        """Whether it may read all accounts, as the operator or as a reader."""
+        return self.access is Access.OPERATOR or bool(self.reader_key)

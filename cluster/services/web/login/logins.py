@@ -29,6 +29,7 @@ from quorumbook.cluster.services.web.login.key_quota import (
     check_key_quota,
 )
 from quorumbook.cluster.services.web.login.permissions import Permissions
+from quorumbook.cluster.services.web.login.readers import Readers, read_reader_token
 from quorumbook.cluster.services.web.login.server_key import ServerKey
 from quorumbook.cluster.services.web.login.stream_watch import StreamWatch
 from quorumbook.cluster.services.web.login.tables import (
@@ -43,6 +44,7 @@ from quorumbook.cluster.services.web.login.tables import (
 )
 from quorumbook.cluster.services.web.login.unused_keys import UnusedKeys
 from quorumbook.cluster.services.web.venue.owners import Owners
+from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
 COOKIE: Final = "quorumbook_login"
@@ -73,6 +75,8 @@ class Logins:
         adopt: Callable[[], Awaitable[None]],
         shares: Shares,
         unused: UnusedKeys | None = None,
+        *,
+        readers: Readers,
     ) -> None:
         """`adopt` finds the owners of keys that name only an account's number."""
         self._permissions = permissions
@@ -81,6 +85,7 @@ class Logins:
         self._adopt = adopt
         self._shares = shares
         self._unused = unused
+        self._readers = readers
         self._signer = lru_cache(_SIGNERS_KEPT)(self._new_signer)
         self._accepted: dict[tuple[str, str], Caller] = {}
         """By key and address."""
@@ -101,6 +106,8 @@ class Logins:
             name = self._signed_by(headers, method, target, body)
             return self.just_accepted(name, peer) or await self.of_key(name, peer)
         caller = await self.of_cookie(headers)
+        if caller.reader_key and not await self._readers.includes(caller.reader_key):
+            return Caller()
         if caller.address:
             caller.account = await self._owners.account_of(caller.address)
         return caller
@@ -130,8 +137,10 @@ class Logins:
         if login.address and not self._owners.cluster:
             await self._owners.current()  # The process has just started.
             return await self.of_cookie(headers)
+        is_reader = len(login.address) == PUBLIC_KEY_SIZE
         return Caller(
-            address=login.address,
+            address=b"" if is_reader else login.address,
+            reader_key=login.address if is_reader else b"",
             account=self._owners.last_account_of(login.address),
             access=Access(login.access),
             session=name,
@@ -174,6 +183,18 @@ class Logins:
             message = "`quorumbook web login` prints a new address"
             raise Problem(401, "token_invalid", message)
         return await self.log_in(b"", name, Access.OPERATOR)
+
+    async def log_reader_in(self, token: str, origins: frozenset[str]) -> tuple[str, Caller]:
+        """Do the same for a token that a reader's key has signed. Raises Problem, ClientError."""
+        signed = read_reader_token(token, origins)
+        # A later end would outlast the login's row, which makes the token work only once.
+        if signed is None or not 0 <= signed.expires_at - now_ms() <= 2 * TOKEN_SECONDS * 1_000:
+            message = "`quorumbook web login --url`, with this site's address, prints a new address"
+            raise Problem(401, "token_invalid", message)
+        if not await self._readers.includes(signed.public_key):
+            raise Problem(403, "scope_missing", "this key has neither the role reader nor operator")
+        await self._owners.current()  # A login names its cluster.
+        return await self.log_in(signed.public_key, signed.name, Access.READ)
 
     # API keys.
 

@@ -47,7 +47,7 @@ class Login(NamedTuple):
 
     name: str
     address: bytes
-    """Empty for the operator."""
+    """Empty for the operator, and the public key for a reader."""
     expires_at: int
     access: int
     cluster: str

@@ -1,6 +1,8 @@
 """Links that work once, and the wallets that they add to an account. Only for play money.
 
 The account keeps the address of its first wallet. Another wallet logs in as that address.
+
+With real money, a row in the database must never be enough to gain access to an account.
 """
 
 import hashlib

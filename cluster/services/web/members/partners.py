@@ -101,9 +101,7 @@ def _sides_in(frames: bytes, log_index: int, fill: int) -> list[int]:
     while offset < len(frames) and its_index <= log_index:
         length, kind, its_index, _, account, _, _ = formats.HEADER.unpack_from(frames, offset)
         if its_index == log_index and kind == ORDER_FILLED:
-            *_, its_fill, _fee, _intent, _liquidity = formats.ORDER_FILLED.unpack_from(
-                frames, offset
-            )
+            its_fill = formats.ORDER_FILLED.unpack_from(frames, offset)[6]
             if its_fill == fill:
                 accounts.append(account)
         offset += length

@@ -9,7 +9,7 @@ from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.member_tables import all_inactive_members
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.services.web.http.callers import Access, Caller
+from quorumbook.cluster.services.web.http.callers import Caller
 from quorumbook.cluster.services.web.http.problems import Problem, refused
 from quorumbook.cluster.services.web.venue.owners import Owners
 
@@ -48,7 +48,7 @@ class Privacy:
 
     def is_member(self, caller: Caller) -> bool:
         """Return whether somebody may read a closed exchange. Logging in is not enough."""
-        if caller.access is Access.OPERATOR:
+        if caller.sees_everything:
             return True
         owner = self._owners.last_address_of(caller.account)
         return bool(caller.account) and owner not in self._banned

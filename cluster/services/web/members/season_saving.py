@@ -1,4 +1,8 @@
-"""Saves members' totals in the background, after a season has begun or ended."""
+"""Saves members' totals in the background, after a season has begun or ended.
+
+One transaction for all totals would block other writers for minutes, and sums over a season's
+trades would fail once old events are deleted.
+"""
 
 import asyncio
 from typing import Final

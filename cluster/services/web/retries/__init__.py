@@ -11,7 +11,12 @@ A copy of a signed request first gets the idempotency key of its original (`orde
 it names another key, it is not answered as a retry: see `signature_reused`.
 """
 
-from quorumbook.cluster.services.web.retries.answers import key_reused, signature_reused
+from quorumbook.cluster.services.web.retries.answers import (
+    StillRunningError,
+    key_reused,
+    request_of,
+    signature_reused,
+)
 from quorumbook.cluster.services.web.retries.earlier_orders import EarlierOrders, order_since
 from quorumbook.cluster.services.web.retries.entry import Retries
 from quorumbook.cluster.services.web.retries.order_feed import OrderFeed, follow_orders
@@ -23,10 +28,12 @@ __all__ = [
     "OrderFeed",
     "PastOrder",
     "Retries",
+    "StillRunningError",
     "client_order_id_of",
     "follow_orders",
     "key_reused",
     "order_id_for_key",
     "order_since",
+    "request_of",
     "signature_reused",
 ]

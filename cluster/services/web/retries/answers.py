@@ -3,8 +3,10 @@
 import asyncio
 import time
 from collections import deque
-from collections.abc import Awaitable, Callable
-from typing import Final, Generic, TypeVar
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from typing import Any, Final, Generic, TypeVar
+
+import msgspec
 
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
 from quorumbook.cluster.services.web.http.problems import REJECTED, UNKNOWN, Problem
@@ -20,6 +22,7 @@ Name = tuple[int, str]
 _UNKNOWN: Final = b'"status":"unknown"'
 _REFUSED: Final = b'"status":"refused"'
 """In the answer to a batch. Quotes within JSON strings are escaped, so no text contains these."""
+_encode: Final = msgspec.json.Encoder().encode
 _Key = TypeVar("_Key")
 _Value = TypeVar("_Value")
 
@@ -62,6 +65,20 @@ _Outcome = tuple[int, bytes | Problem]
 _Repeats = list["asyncio.Future[bytes | BaseException]"]
 _Running = tuple[int, _Repeats]
 """The fingerprint of a request, and the repeats that wait for its answer."""
+
+
+class StillRunningError(Exception):
+    """An earlier request with this idempotency key has no answer yet."""
+
+
+def request_of(
+    method: str, path: str, arguments: Mapping[str, Any], parameters: Iterable[object] = ()
+) -> tuple[object, ...]:
+    """Return what makes two requests the same.
+
+    That is what was read, and not its bytes: a retry may come over REST after a WebSocket broke.
+    """
+    return (method, path, _encode(arguments), *parameters)
 
 
 def key_reused() -> Problem:
@@ -110,9 +127,14 @@ class Idempotency:
         if first is None:
             first = key or signature
             self._first_keys.add(signature, first)
-        elif (rejection := self._rejections.get(signature)) is not None:
-            raise rejection.with_traceback(None)
+        else:
+            self.check_not_rejected(signature)
         return first
+
+    def check_not_rejected(self, signature: str) -> None:
+        """Raise the Problem of `note_rejection`."""
+        if (rejection := self._rejections.get(signature)) is not None:
+            raise rejection.with_traceback(None)
 
     def note_rejection(self, signature: str, problem: Problem) -> None:
         """Give copies of a signed request a final rejection, even if it would not come again."""
@@ -140,6 +162,17 @@ class Idempotency:
 
         Await it at once. Without one, return None: run the request and call `end`. Raises Problem.
         """
+        known = self._begin(name, request)
+        return None if known is None else _repeat(known)
+
+    def begin_without_waiting(self, name: Name, request: tuple[object, ...]) -> bytes | None:
+        """Do the same at once. Raises StillRunningError while the earlier request runs."""
+        known = self._begin(name, request)
+        if isinstance(known, list):
+            raise StillRunningError
+        return None if known is None else _repeated(known)
+
+    def _begin(self, name: Name, request: tuple[object, ...]) -> bytes | Problem | _Repeats | None:
         fingerprint = hash(request)
         known = (
             self._outcomes.get(name) or self._keyless_outcomes.get(name) or self._running.get(name)
@@ -149,7 +182,7 @@ class Idempotency:
             return None
         if known[0] != fingerprint:
             raise key_reused()
-        return _repeat(known[1])
+        return known[1]
 
     def end(self, name: Name, outcome: bytes | BaseException) -> None:
         """Give repeats the outcome. It is kept if it is final; else the next request runs."""
@@ -177,6 +210,10 @@ async def _repeat(outcome: bytes | BaseException | _Repeats) -> bytes:
     if isinstance(outcome, list):
         outcome.append(asyncio.get_running_loop().create_future())
         outcome = await outcome[-1]
+    return _repeated(outcome)
+
+
+def _repeated(outcome: bytes | BaseException) -> bytes:
     if isinstance(outcome, BaseException):
         raise outcome.with_traceback(None)
     return as_repeated(outcome)

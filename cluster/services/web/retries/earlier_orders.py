@@ -82,6 +82,11 @@ class EarlierOrders:
         if self.feed is not None:
             self.feed.recent_orders.note_sent(order.client_order_id)
 
+    def note_placed(self, order_id: int, order: Order) -> None:
+        """Note that the exchange has accepted it."""
+        if self.feed is not None:
+            self.feed.note_placed(order_id, order)
+
     async def answer_after(self, order: Order, error: ClientError) -> Placed | None:
         """Return the first answer to an order that the exchange has rejected, if it came before.
 

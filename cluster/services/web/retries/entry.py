@@ -89,6 +89,21 @@ class Retries:
                 self._answers.note_rejection(signature, problem_of(error))
             raise
 
+    def begin_part(self, name: Name, request: tuple[object, ...], signature: str) -> bytes | None:
+        """Return the first answer to a request that has come as a part of a larger one.
+
+        Without one, return None: run it and call `end_part`. `signature` is that of the whole.
+        Raises Problem, StillRunningError.
+        """
+        self._answers.check_not_rejected(f"{signature} {name[1]}")
+        return self._answers.begin_without_waiting(name, request)
+
+    def end_part(self, name: Name, outcome: bytes | BaseException, signature: str) -> None:
+        """Remember the outcome of such a part, as `once` does for a whole request."""
+        self._answers.end(name, outcome)
+        if signature and isinstance(outcome, RejectedError):
+            self._answers.note_rejection(f"{signature} {name[1]}", problem_of(outcome))
+
     async def earlier_orders(self, account: int, *, may_repeat: bool) -> EarlierOrders:
         """Return what knows the retries among a request's orders. Raises ClientError, Problem."""
         feed = self._feeds.running(account)

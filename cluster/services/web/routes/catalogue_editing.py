@@ -9,6 +9,7 @@ from quorumbook.cluster.runtime.parsing.titles import TITLE_CHARACTERS_MAX
 from quorumbook.cluster.services.web.catalogue import CatalogueError, Kind
 from quorumbook.cluster.services.web.http.problems import Problem, not_found
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.sold_rules import refuse_rewritten_rules
 
 operations: Final = Operations("Catalogue")
 Text = Annotated[str, Meta(max_length=20_000)]
@@ -57,6 +58,10 @@ async def write_catalogue(call: Call, body: Entry) -> Written:
     given = msgspec.structs.asdict(body)
     changes = {name: text for name, text in given.items() if text is not None}
     try:
+        if "rules" in changes:
+            client, subjects = services.exchange.client, services.subjects()
+            old = services.catalogue.about(kind, number, subjects.name(kind, number)).rules
+            await refuse_rewritten_rules(client, subjects, (kind, number), old, changes["rules"])
         entry = await services.catalogue.write(kind, number, changes)
     except CatalogueError as error:
         raise Problem(422, "entry_invalid", str(error)) from error

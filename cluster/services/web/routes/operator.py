@@ -9,7 +9,6 @@ import msgspec
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
-from quorumbook.cluster.runtime.local.deployment import SETTLER_PORT
 from quorumbook.cluster.runtime.service.firing_alerts import firing_alerts
 from quorumbook.cluster.services.web.health import checks_of
 from quorumbook.cluster.services.web.node_metrics import Measured, measure_nodes, milliseconds
@@ -22,7 +21,7 @@ from quorumbook.cluster.services.web.routes.operator_findings import (
 )
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.services.web.settings import endpoint_of
+from quorumbook.cluster.services.web.venue.program_addresses import nodes_and_settlers
 from quorumbook.cluster.services.web.views.choices import one_of
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
@@ -31,7 +30,6 @@ from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Sc
 operations: Final = Operations("Operator")
 ANSWER_SECONDS: Final = 3.0
 """For the exchange, which may be down: that is when somebody looks."""
-_MEMBERS_SECONDS: Final = 0.5
 _Subject = Literal["exchange", "event", "market", "account", "key"]
 _PAUSES: Final[dict[int, _Subject]] = {
     PauseScope.VENUE: "exchange",
@@ -119,7 +117,7 @@ class _Said(msgspec.Struct, frozen=True):
 async def get_overview(call: Call) -> Overview:
     """Get how the exchange is. It takes a second, in which the nodes are measured."""
     services = call.services
-    ends, settlers = await _addresses(services)
+    ends, settlers = await nodes_and_settlers(services.settings, services.exchange.client.queries)
     nodes, said, alerts = await asyncio.gather(
         measure_nodes(ends), _ask(services), _alerts(services.settings.prometheus)
     )
@@ -140,20 +138,6 @@ async def get_overview(call: Call) -> Overview:
         findings=await _findings(services, said, settlers),
         latency_seconds=seconds,
     )
-
-
-async def _addresses(services: Services) -> tuple[list[Endpoint], list[Endpoint]]:
-    """Return where nodes and settlers answer: as the settings say, until the members change."""
-    settings = services.settings
-    ends, nodes = [*map(endpoint_of, settings.status)], [*map(endpoint_of, settings.nodes)]
-    with suppress(ClientError, TimeoutError):
-        async with asyncio.timeout(_MEMBERS_SECONDS):
-            members = await services.exchange.client.queries.members(linearizable=False)
-        if ends and members and members[0].version:
-            ends = [Endpoint(one.host, one.http_port) for one in members]
-            nodes = [Endpoint(one.host, one.client_port) for one in members]
-    beside_nodes = [Endpoint(one.host, one.port + SETTLER_PORT) for one in nodes]
-    return ends, [*map(endpoint_of, settings.settlers)] or beside_nodes
 
 
 async def _findings(services: Services, said: _Said, settlers: list[Endpoint]) -> list[AlertView]:

@@ -35,6 +35,7 @@ from quorumbook.cluster.services.web.trading.acting import (
     still_waiting,
 )
 from quorumbook.cluster.services.web.trading.heartbeat_orders import under_heartbeats
+from quorumbook.cluster.services.web.trading.joined_orders import JoinedOrder, place_joined
 from quorumbook.cluster.services.web.trading.placing import (
     TERMS,
     place_order,
@@ -84,6 +85,12 @@ class Batch(msgspec.Struct, forbid_unknown_fields=True):
     orders: Annotated[list[OrderRequest], Meta(min_length=1, max_length=BATCH_MAX)]
 
 
+class JoinedOrders(msgspec.Struct, forbid_unknown_fields=True):
+    """Requests of `POST /v1/orders` that travel together."""
+
+    orders: Annotated[list[JoinedOrder], Meta(min_length=1, max_length=BATCH_MAX)]
+
+
 class BatchCancel(msgspec.Struct, forbid_unknown_fields=True):
     """Orders to cancel."""
 
@@ -101,6 +108,12 @@ class BatchPlaced(msgspec.Struct, frozen=True):
     """One answer for each order, in their order."""
 
     results: list[Annotated[Any, _either("Placed", "ProblemAnswer")]]
+
+
+class JoinedPlaced(msgspec.Struct, frozen=True):
+    """One answer for each order, in their order."""
+
+    results: list[Annotated[Any, _either("Placed", "Pending", "ProblemAnswer")]]
 
 
 class BatchCancelled(msgspec.Struct, frozen=True):
@@ -276,6 +289,16 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
             for one, answer in zip(body.orders, answers, strict=True)
         ]
     )
+
+
+@operations.post("/v1/orders/joined", kind=Kind.ORDER)
+async def place_joined_orders(call: Call, body: JoinedOrders) -> JoinedPlaced:
+    """Place up to 100 orders, each with its own idempotency key.
+
+    Each counts as a request of `POST /v1/orders` with that key, and is repeated there. They are
+    executed in their order. The answer waits for no taker delay: such an order is `pending`.
+    """
+    return JoinedPlaced(await place_joined(call, body.orders))
 
 
 @operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL, kind=Kind.CANCEL)

@@ -276,7 +276,7 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
             query.limit,
         )
     )
-    return Page([_fill(one) for one in page.items], page.cursor or None)
+    return Page([fill_view(one) for one in page.items], page.cursor or None)
 
 
 @operations.get("/v1/activity", Access.READ)
@@ -370,7 +370,8 @@ def _candle(one: Candle) -> CandleView:
     return (one.start_ns // MS, *prices, shares_text(one.lots))
 
 
-def _fill(one: FillRecord) -> OwnFill:
+def fill_view(one: FillRecord) -> OwnFill:
+    """Return a fill of the history as the API shows it."""
     side, outcome = SIDES[one.intent]
     return OwnFill(
         str(one.fill_id),

@@ -83,7 +83,7 @@ async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedO
             query.limit,
         )
     )
-    return Page([_shown(one) for one in page.items], page.cursor or None)
+    return Page([recorded_order(one) for one in page.items], page.cursor or None)
 
 
 @operations.get("/v1/past-orders/by-client-id/{client_order_id}", Access.READ)
@@ -108,7 +108,7 @@ async def get_past_order(call: Call) -> RecordedOrder:
 
 
 async def _current(call: Call, find: Callable[[History], PastOrder | None]) -> RecordedOrder:
-    return _shown(await current_order(call, find))
+    return recorded_order(await current_order(call, find))
 
 
 async def current_order(call: Call, find: Callable[[History], PastOrder | None]) -> PastOrder:
@@ -120,7 +120,8 @@ async def current_order(call: Call, find: Callable[[History], PastOrder | None])
     return found
 
 
-def _shown(one: PastOrder) -> RecordedOrder:
+def recorded_order(one: PastOrder) -> RecordedOrder:
+    """Return an order of the history as the API shows it."""
     side, outcome = SIDES.get(one.intent, (None, None))
     return RecordedOrder(
         str(one.order_id),

@@ -14,6 +14,7 @@ from msgspec import Meta
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.search_words import words_of
+from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.services.web.catalogue import Kind
 from quorumbook.cluster.services.web.event_index import UNLISTED, Row
 from quorumbook.cluster.services.web.fairness.long_work import (
@@ -32,6 +33,7 @@ from quorumbook.cluster.services.web.http.lists import (
 from quorumbook.cluster.services.web.http.problems import Problem, not_found
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.venue.match_events import is_of_lines
 from quorumbook.cluster.services.web.views.about import About, with_correction
 from quorumbook.cluster.services.web.views.amounts import money_text
 from quorumbook.cluster.services.web.views.cards import Card, card_of
@@ -268,7 +270,11 @@ async def _archived_events(
     has_filter = query.search or query.category or query.series or query.sports
     asked = ARCHIVE_SEARCHED if has_filter else room
     archived, rest = await _archive(services, query, min(before, _NUMBER_MAX), asked)
-    rows = [services.index.row(one) for one in archived if one.number not in page]
+    rows = [
+        services.index.row(one)
+        for one in archived
+        if one.number not in page and not is_of_lines(one)
+    ]
     numbers = [row.number for row in _selected(rows, query)]
     found = await services.index.with_words(numbers, words_of(query.search))
     if len(found) > room:
@@ -461,7 +467,22 @@ async def show_event(services: Services, event: EventRecord) -> EventView:
     about = about_event(services, event)
     await services.past.changes(numbers)  # All at once.
     markets = await gather_in_parts(partial(show_market, services), list(numbers))
-    return event_view(event, about, markets, services.index.volume(event.number))
+    view = event_view(event, about, markets, services.index.volume(event.number))
+    if not (other := await services.markets.matches.other(event, services.markets.last_event)):
+        return view
+    if is_of_lines(event):
+        return msgspec.structs.replace(view, match_event=other)
+    await services.load(Kind.EVENT, [other])
+    numbers = list(services.markets.of_event.get(other, ()))
+    lines = await gather_in_parts(partial(show_market, services), numbers)
+    # Only the scheduler can write the catalogue's teams, so a creator's false market has none.
+    confirmed = sorted((line for line in lines if line.line), key=_place_of_line)
+    return msgspec.structs.replace(view, lines=tuple(confirmed))
+
+
+def _place_of_line(market: MarketView) -> tuple[int, str]:
+    assert market.line is not None
+    return [*LineKind].index(LineKind(market.line.kind)), market.line.number
 
 
 async def show_market(services: Services, number: int) -> MarketView:
@@ -476,7 +497,10 @@ async def show_market(services: Services, number: int) -> MarketView:
     parent = about_event(services, event) if event else About("", "")
     about = with_correction(about, parent)
     change = services.past.change_to(number, (ticker or record).last_price)
-    return market_view(Known(record, event, ticker, details, schedule, about, change, parent))
+    notes = markets.notes.of_event(record.event)
+    return market_view(
+        Known(record, event, ticker, details, schedule, about, change, parent, notes)
+    )
 
 
 async def _market(call: Call) -> int:

@@ -1,39 +1,51 @@
-"""What the exchange has earned, for the operator's page."""
+"""The daily report, for the operator's page."""
 
 import asyncio
 import time
-from contextlib import suppress
-from pathlib import Path
 from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError
-from quorumbook.client.history.revenue import ALL_PARLAYS, DAY_NS, Figures
-from quorumbook.cluster.runtime.catalogue.reward_earnings import costs_by_day
-from quorumbook.cluster.runtime.catalogue.reward_terms import day_of
-from quorumbook.cluster.services.web.catalogue import Kind
-from quorumbook.cluster.services.web.services import Services
+from quorumbook.client.history.revenue import DAY_NS, Figures
+from quorumbook.cluster.services.web.flagged_volume import maker_wallet
+from quorumbook.cluster.services.web.routes.support import PairView, pair_view
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
-from quorumbook.cluster.services.web.settings import WebSettings
-from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
+from quorumbook.cluster.services.web.support.report import (
+    GWEI_PLACES,
+    CsvTable,
+    Period,
+    Report,
+    read_report,
+    report_csv,
+)
+from quorumbook.cluster.services.web.views.amounts import money_text, shares_text, write_amount
 
 operations: Final = Operations("Operator")
-_TITLES_SECONDS: Final = 3.0
+CSV_MARKETS_MAX: Final = 200
+_Days = Annotated[int, Meta(ge=1, le=3_660)]
 
 
 class RevenueQuery(msgspec.Struct, frozen=True):
     """How many days in UTC to count, with today, and how many markets to list."""
 
-    days: Annotated[int, Meta(ge=1, le=3_660)] = 30
+    days: _Days = 30
     markets: Annotated[int, Meta(ge=0, le=100)] = 10
+
+
+class RevenueCsvQuery(msgspec.Struct, frozen=True):
+    """Which table of so many days. `decimal_comma` writes 0,40, with semicolons between columns."""
+
+    days: _Days = 30
+    table: CsvTable = "days"
+    decimal_comma: bool = False
 
 
 class FiguresView(msgspec.Struct, frozen=True):
     """`net` is fees less rebates. `maker` is the market maker's realized profit, null without one.
 
-    `shares` were traded. `users` are owners with a fill, without the market maker.
+    `volume` is the face value of the traded `shares`. `users` are owners with a fill, without the
+    market maker.
     """
 
     fees: str
@@ -43,13 +55,27 @@ class FiguresView(msgspec.Struct, frozen=True):
     shares: str
     trades: int
     users: int
+    volume: str
+
+
+class PeriodFigures(FiguresView, frozen=True):
+    """The same for one or more days. `new_users` have traded for the first time.
+
+    `gas_eth` is what settlers and claimer have spent; null without a chain.
+    """
+
+    deposits: str
+    withdrawals: str
+    new_users: int
+    returning_users: int
+    gas_eth: str | None
 
 
 class RevenueDay(msgspec.Struct, frozen=True):
     """A day in UTC, such as 2027-01-31."""
 
     day: str
-    figures: FiguresView
+    figures: PeriodFigures
 
 
 class RevenueMarket(msgspec.Struct, frozen=True):
@@ -65,65 +91,76 @@ class RevenueView(msgspec.Struct, frozen=True):
     """Days with activity from the newest, and markets from the highest `net`.
 
     `rewards` is what users have earned with resting orders and referrals; null if both are off.
+    `flagged` has the wallets that mostly trade with each other.
     """
 
-    total: FiguresView
+    total: PeriodFigures
     days: list[RevenueDay]
     markets: list[RevenueMarket]
-    rewards: str | None = None
+    rewards: str | None
+    flagged: list[PairView]
+    notes: list[str]
+
+
+class RevenueFile(msgspec.Struct, frozen=True):
+    """The text of a CSV file."""
+
+    csv: str
 
 
 @operations.get("/v1/operator/revenue", Access.OPERATOR)
 async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
-    """Get fees, rebates, the market maker's result, volume and active users."""
-    services = call.services
-    maker = await asyncio.to_thread(_maker, services.settings)
-    since_ns = time.time_ns() - (query.days - 1) * DAY_NS
-    await services.history_lag.require_totals()
-    found = await services.past.ask(
-        lambda history: history.revenue(since_ns, maker=maker, limit=query.markets)
-    )
-    costs = None
-    if services.rewards.terms.settings:
-        costs = await services.store.read(
-            lambda one: costs_by_day(one, day_of(since_ns), time.time_ns())
-        )
-    with suppress(ClientError, TimeoutError):  # The history's names do while the nodes are down.
-        async with asyncio.timeout(_TITLES_SECONDS):
-            await services.load(
-                Kind.MARKET, [one for one, *_ in found.markets if one < ALL_PARLAYS]
-            )
-
-    def view(one: Figures) -> FiguresView:
-        fees, rebates, net, result = map(money_text, one[:4])
-        profit = result if found.maker_account else None
-        return FiguresView(fees, rebates, net, profit, shares_text(one.lots), one.trades, one.users)
-
+    """Get the daily report: volume, fees, gas, the maker's result, money in and out, and users."""
+    report = await _report(call, query.days, query.markets)
     return RevenueView(
-        view(found.total),
+        _period_view(report, report.total),
+        [RevenueDay(name, _period_view(report, day)) for name, day in report.days],
         [
-            RevenueDay(time.strftime("%Y-%m-%d", time.gmtime(at // 10**9)), view(one))
-            for at, one in found.days
+            RevenueMarket(market, title.market, title.event, _figures_view(report, figures))
+            for market, title, figures in report.markets
         ],
-        [
-            RevenueMarket(number, *(_titles(services, number) or (name, event)), view(one))
-            for number, name, event, one in found.markets
-        ],
-        None if costs is None else money_text(sum(map(sum, costs.values()))),
+        money_text(sum(report.total.rewards)) if report.has_rewards else None,
+        [*map(pair_view, report.flagged)],
+        report.notes,
     )
 
 
-def _titles(services: Services, number: int) -> tuple[str, str] | None:
-    """Return the titles of a market and its event. The history has only the names in the log."""
-    known, title = services.markets, services.catalogue.title
-    market = known.markets.get(number)
-    if market is None or market.event not in known.events:
-        return None
-    return title(market), title(known.events[market.event])
+@operations.get("/v1/operator/revenue/csv", Access.OPERATOR)
+async def get_revenue_csv(call: Call, query: RevenueCsvQuery) -> RevenueFile:
+    """Get the days of that report, or its 200 best markets, as CSV."""
+    report = await _report(call, query.days, CSV_MARKETS_MAX if query.table == "markets" else 0)
+    return RevenueFile(report_csv(report, query.table, decimal_comma=query.decimal_comma))
 
 
-def _maker(settings: WebSettings) -> bytes:
-    """Return the address of the market maker's wallet; nothing if there is none."""
-    file = Path(settings.server_key).with_name("maker.address")
-    text = settings.maker or (file.read_text().strip() if file.exists() else "")
-    return bytes.fromhex(text.removeprefix("0x"))
+async def _report(call: Call, days: int, markets: int) -> Report:
+    services, now_ns = call.services, time.time_ns()
+    maker = await asyncio.to_thread(maker_wallet, services.settings)
+    period = now_ns - (days - 1) * DAY_NS, now_ns + DAY_NS  # The nodes' clock may be ahead.
+    await services.history_lag.require_totals()
+    return await services.past.read(
+        lambda transaction: read_report(transaction, *period, maker, markets)
+    )
+
+
+def _figures_view(report: Report, figures: Figures) -> FiguresView:
+    return FiguresView(
+        fees=money_text(figures.fees),
+        rebates=money_text(figures.rebates),
+        net=money_text(figures.net),
+        maker=money_text(figures.maker) if report.maker_account else None,
+        shares=shares_text(figures.lots),
+        trades=figures.trades,
+        users=figures.users,
+        volume=money_text(figures.volume),
+    )
+
+
+def _period_view(report: Report, period: Period) -> PeriodFigures:
+    return PeriodFigures(
+        **msgspec.structs.asdict(_figures_view(report, period.figures)),
+        deposits=money_text(period.deposits),
+        withdrawals=money_text(period.withdrawals),
+        new_users=period.new_users,
+        returning_users=period.returning_users,
+        gas_eth=write_amount(period.gas_gwei, GWEI_PLACES) if report.has_gas else None,
+    )

@@ -5,6 +5,7 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
+from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.recent_prices import prices_between
 from quorumbook.cluster.services.web.catalogue import Kind
 from quorumbook.cluster.services.web.http.problems import not_found
@@ -17,6 +18,7 @@ from quorumbook.cluster.services.web.views.about import MS
 from quorumbook.cluster.services.web.views.amounts import price_text
 from quorumbook.cluster.services.web.views.choices import row_of
 from quorumbook.cluster.services.web.views.market_views import EventView
+from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Markets")
 
@@ -28,13 +30,17 @@ class SeriesQuery(msgspec.Struct, frozen=True):
 
 
 class PastPeriod(msgspec.Struct, frozen=True):
-    """A period, and what YES pays in each of its markets; null until that is final."""
+    """A period, and what YES pays in each of its markets; null until that is final.
+
+    Of ranges, `winner` is the title of the one that has won.
+    """
 
     event: int
     slug: str
     starts_at: int
     ends_at: int
     results: list[str | None]
+    winner: str | None = None
 
 
 class SeriesView(msgspec.Struct, frozen=True):
@@ -107,4 +113,7 @@ def _past_period(services: Services, series: str, number: int) -> PastPeriod | N
         return None
     markets = [known.markets[one] for one in known.of_event[number]]
     results = [price_text(one.price) if one.state in SETTLED_STATES else None for one in markets]
-    return PastPeriod(number, about.slug, about.series.starts_at, about.series.ends_at, results)
+    won = (one for one in markets if one.state in SETTLED_STATES and one.price == PRICE_SCALE)
+    winner = next((prices.title for one in won if (prices := range_in(one.name))), None)
+    times = about.series.starts_at, about.series.ends_at
+    return PastPeriod(number, about.slug, *times, results, winner)

@@ -12,6 +12,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.catalogue import key_wallets
 from quorumbook.cluster.runtime.catalogue.key_uses import last_uses
 from quorumbook.cluster.services.web.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.login import readers
 from quorumbook.cluster.services.web.login.forkast_texts import revoke_texts
 from quorumbook.cluster.services.web.login.logins import (
     COOKIE,
@@ -41,7 +42,7 @@ from quorumbook.cluster.services.web.views.approval_views import Slot
 
 operations: Final = Operations("Login")
 Scope = Literal["read", "trade"]
-SessionScope = Literal["read", "trade", "operator"]
+SessionScope = Literal["read", "trade", "operator", "reader"]
 _SCOPES: Final[dict[Access, list[Scope]]] = {
     Access.READ: ["read"],
     Access.TRADE: ["read", "trade"],
@@ -96,7 +97,7 @@ class LoginRequest(msgspec.Struct, forbid_unknown_fields=True):
 class OperatorLogin(msgspec.Struct, forbid_unknown_fields=True):
     """A token that works once."""
 
-    token: Annotated[str, Meta(max_length=200)]
+    token: Annotated[str, Meta(max_length=300)]
 
 
 class KeyRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -235,7 +236,11 @@ async def _is_signed_by_contract(
 async def log_operator_in(call: Call, body: OperatorLogin) -> Session:
     """Log the operator's browser in, with the token that `quorumbook web login` prints."""
     _origin(call)
-    token, caller = await call.services.logins.log_operator_in(body.token)
+    logins, origins = call.services.logins, call.services.settings.public_origins
+    if body.token.startswith(readers.PREFIX):
+        token, caller = await logins.log_reader_in(body.token, origins)
+    else:
+        token, caller = await logins.log_operator_in(body.token)
     call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
     return _shown(caller)
 
@@ -346,10 +351,13 @@ def _cookie(call: Call, token: str, seconds: int) -> bytes:
 
 
 def _shown(caller: Caller) -> Session:
+    scopes: list[SessionScope] = [*_SCOPES.get(caller.access, ())]
+    if caller.sees_everything:
+        scopes = ["reader" if caller.reader_key else "operator"]
     return Session(
         caller.account or None,
         "0x" + caller.address.hex() if caller.address else None,
-        ["operator"] if caller.access is Access.OPERATOR else [*_SCOPES.get(caller.access, ())],
+        scopes,
         caller.csrf_token or None,
         caller.expires_at or None,
     )

@@ -1,9 +1,7 @@
 """A trader's own statement, as `quorumbook history export statement` writes it."""
 
-import asyncio
 import csv
 from collections.abc import Iterable
-from contextlib import suppress
 from functools import partial
 from io import StringIO
 from typing import Annotated, Final
@@ -11,22 +9,17 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError
-from quorumbook.client.history.database import Transaction
-from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.parlays import read_legs
 from quorumbook.client.history.records import StatementEntry
 from quorumbook.client.history.source import read_source
 from quorumbook.client.parlay_legs import is_parlay
-from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.runtime.output import csv_text
-from quorumbook.cluster.services.web.catalogue import Kind
 from quorumbook.cluster.services.web.fairness.long_work import map_in_parts
 from quorumbook.cluster.services.web.http.problems import invalid, refused
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.support.titles import read_titles
 
-_TITLES_SECONDS: Final = 3.0
 operations: Final = Operations("History")
 _LINES_MAX: Final = 1_000
 
@@ -94,10 +87,11 @@ async def _names(
         await services.store.read(lambda one: read_legs(one, account, parlays)) if parlays else {}
     )
     of_legs = (leg.market for own in legs.values() for leg in own)
-    names = await services.store.read(partial(_market_names, [*{*markets, *of_legs}]))
-    names |= await _titles(
-        services, [one for one in names if MATCH_MARKET.fullmatch(names[one][1])]
-    )
+    titles = await services.store.read(partial(read_titles, markets=[*{*markets, *of_legs}]))
+    names: dict[int, tuple[str, ...]] = {
+        market: (csv_text.safe_text(title.event), csv_text.safe_text(title.market))
+        for market, title in titles.items()
+    }
     for parlay in parlays:
         sides = (
             f"{'YES' if one.is_yes else 'NO'} in {': '.join(dict.fromkeys(names[one.market]))}"
@@ -105,31 +99,6 @@ async def _names(
         )
         names[parlay] = "parlay", " + ".join(sides)
     return names
-
-
-async def _titles(services: Services, markets: list[int]) -> dict[int, tuple[str, ...]]:
-    """Return the titles of matches, unless the nodes are down. The log has no names of teams."""
-    known, title = services.markets, services.catalogue.title
-    if markets:
-        with suppress(ClientError, TimeoutError):
-            async with asyncio.timeout(_TITLES_SECONDS):
-                await services.load(Kind.MARKET, markets)
-    return {
-        one.number: tuple(map(csv_text.safe_text, (title(known.events[one.event]), title(one))))
-        for one in filter(None, map(known.markets.get, markets))
-    }
-
-
-def _market_names(markets: list[int], transaction: Transaction) -> dict[int, tuple[str, ...]]:
-    return {
-        market: tuple(map(csv_text.safe_text, names))
-        for places, some in in_lists(markets)
-        for market, *names in transaction.rows(
-            "SELECT market, e.name, m.name FROM history_markets m "  # noqa: S608 - only placeholders
-            f"JOIN history_events e USING (event) WHERE market IN ({places})",
-            tuple(some),
-        )
-    }
 
 
 def _line(cells: Iterable[str], delimiter: str) -> str:

@@ -32,6 +32,7 @@ from quorumbook.cluster.services.web.http.problems import (
 from quorumbook.cluster.services.web.http.shared_answers import Content
 from quorumbook.cluster.services.web.login.logins import cookie_of
 from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
+from quorumbook.cluster.services.web.retries import request_of
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.operations import (
     Access,
@@ -240,8 +241,7 @@ class Endpoint:
                 await self.services.unsent_orders.wait(account, call.socket)
         if not (call.idempotency_key and self._is_write and account):
             return await self._call(call, arguments)
-        # What was read, and not its bytes: a retry may come over REST after a WebSocket broke.
-        request = (operation.method, operation.path, _encode(arguments), *call.path.values())
+        request = request_of(operation.method, operation.path, arguments, call.path.values())
         name, work = (account, call.idempotency_key), partial(self._call, call, arguments)
         # In overload, a page's cancel does not wait for the database, as if that were down.
         is_urgent = self._is_cancel and not call.signature and self.services.overload.orders.waiting
@@ -332,7 +332,8 @@ class Endpoint:
             action = f"{self.operation.method} {self.operation.path}"
             self.services.refusals.add(caller, action, problem.code, problem.message)
             raise problem
-        if caller.access < wanted:
+        is_reader = caller.reader_key and wanted is Access.OPERATOR and not self._is_write
+        if caller.access < wanted and not is_reader:
             raise Problem(403, "scope_missing", f"this login may not {wanted.name.lower()}")
         if self._is_write and caller.csrf_token:
             token = headers.get(b"x-csrf-token", b"").decode("latin-1")

@@ -4,6 +4,8 @@ import math
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
+from http import HTTPStatus
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -13,7 +15,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.services.web.fairness.long_work import next_turn
 from quorumbook.cluster.services.web.fairness.metering import Meter
 from quorumbook.cluster.services.web.fairness.shares import Quota
-from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.problems import Problem, not_found
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.endpoint import Endpoint, Headers
 from quorumbook.cluster.services.web.serving.operations import Call, Caller, Operation, Weight
@@ -26,9 +28,11 @@ _WITH_STATES: Final = frozenset(
         *("/v1/cards", "/v1/markets", "/v1/markets/{market}"),
     }
 )
+_EMBEDS: Final = frozenset({"/v1/embeds/events/{event}", "/v1/embeds/series/{name}"})
+"""They advertise the exchange on other sites, so those whom it blocks do not get them."""
 SHARED_PATHS: Final = frozenset(
     {
-        *(*_WITH_STATES, "/v1/markets/{market}/book"),
+        *(*_WITH_STATES, *_EMBEDS, "/v1/markets/{market}/book"),
         *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
         *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
         *("/v1/scores", "/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
@@ -92,6 +96,11 @@ class SharedEndpoint(Endpoint):
             is_closed = services.privacy.may_be_closed and await self.check_member(
                 headers, target, body, peer
             )
+            if path in _EMBEDS and services.admission.blocks_origins:
+                viewer = Call(services, Caller(), parameters, "", peer, headers, hop=hop)
+                if code := services.admission.blocked_origin(viewer):
+                    raise Problem(403, code, "this exchange is not offered where you are")  # noqa: TRY301 - answered as all others
+                is_closed = True  # A proxy's cache would give the answer to every country.
             # Programs take the status for a health check.
             if target != b"/v1/status" and not self._is_cached(parameters, query, headers):
                 services.overload.check_room_for_reads()
@@ -99,10 +108,10 @@ class SharedEndpoint(Endpoint):
                 await services.overload.read_turn(meter.share.name, is_private=is_private)
             arguments, key, max_age = self._read(parameters, query, headers)
 
-            async def compute() -> bytes:
-                return await self.run(Call(services, Caller(), parameters, "", "", {}), arguments)
-
+            compute = partial(self._compute, parameters, arguments)
             content, began = await services.shared_answers.get(key, max_age, compute)
+            if path in _EMBEDS and not content.plain:
+                raise not_found("series" if "name" in parameters else "event")  # noqa: TRY301 - as above
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)
         left = max(0, math.ceil(began + max_age - services.shared_answers.clock()))
@@ -114,6 +123,15 @@ class SharedEndpoint(Endpoint):
         status, answer = content.for_request(headers, extra, by_origin=by_origin)
         services.counters.count(self.operation.method, path, status)
         return status, answer
+
+    async def _compute(self, parameters: Mapping[str, Any], arguments: Mapping[str, Any]) -> bytes:
+        """Return an answer. That of a missing embed is empty, so that its viewers share it too."""
+        try:
+            return await self.run(Call(self.services, Caller(), parameters, "", "", {}), arguments)
+        except Problem as problem:
+            if problem.http_status == HTTPStatus.NOT_FOUND and self.operation.path in _EMBEDS:
+                return b""
+            raise
 
     def _read(
         self, parameters: Mapping[str, Any], query: bytes, headers: Mapping[bytes, bytes]

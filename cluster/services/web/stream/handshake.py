@@ -1,4 +1,8 @@
-"""Who trades on a WebSocket: the key or the login of its handshake, for as long as that works."""
+"""Who trades on a WebSocket: the key or the login of its handshake, for as long as that works.
+
+A signed handshake opens only one connection that may trade. Its signature covers no order, so a
+copy would be as good as the key.
+"""
 
 import asyncio
 import secrets

@@ -1,6 +1,9 @@
 """An account's cash and shares for its stream. Only what events may have changed is read again.
 
 The amounts always come from a node. Events only say which of them to ask for.
+
+Events do not say how much cash an order locks, so computing balances would repeat the engine's
+rules for fees.
 """
 
 import asyncio

@@ -123,11 +123,13 @@ async def act_many(
     call: Call,
     commands: Callable[[OrderEntry], Awaitable[list[Reply | ClientError]]],
     actions: Sequence[Order | str],
+    *,
+    may_be_delayed: bool,
 ) -> list[Reply | ClientError]:
     """Do the same for orders that are sent together, and return the result of each."""
     if not actions:
         return []
-    replies = await act(call, commands, "", len(actions), may_be_delayed=True)
+    replies = await act(call, commands, "", len(actions), may_be_delayed=may_be_delayed)
     for action, reply in zip(actions, replies, strict=True):
         if isinstance(reply, RejectedError):
             note_rejection(call, action, reply.code)

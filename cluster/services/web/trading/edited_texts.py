@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from quorumbook.cluster.runtime.catalogue.tables import Kind
 from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.views.about import MS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -21,7 +22,7 @@ async def read_texts(services: Services, markets: Iterable[int]) -> None:
 
 
 def refusal_after_edit(services: Services, market: int, last_edit: int) -> Problem | None:
-    """Return the rejection if a market's event was edited after `last_edit`, a time in ms.
+    """Return the rejection if a market's event got an edit or a note after `last_edit`, in ms.
 
     Call `read_texts` first.
     """
@@ -34,6 +35,8 @@ def refusal_after_edit(services: Services, market: int, last_edit: int) -> Probl
     changes = [*catalogue.about(Kind.EVENT, event.number, event.name).changes]
     for number in known.of_event[event.number]:
         changes += catalogue.about(Kind.MARKET, number, known.markets[number].name).changes
-    if all(one.changed_at <= last_edit for one in changes):
+    notes = known.notes.of_event(event.number)
+    times = [*(change.changed_at for change in changes), *(note.at_ns // MS for note in notes)]
+    if max(times, default=0) <= last_edit:
         return None
     return Problem(409, "texts_changed", "this question was edited: read it again before you trade")

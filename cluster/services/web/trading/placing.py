@@ -8,17 +8,17 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Awaitable, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from functools import partial
-from itertools import compress
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.http.problems import (
     REJECTED,
+    UNKNOWN,
     Problem,
     ProblemAnswer,
     problem_of,
@@ -28,7 +28,7 @@ from quorumbook.cluster.services.web.tracing import NotedOrder
 from quorumbook.cluster.services.web.trading.acting import act, act_many, note_failure, refusal_of
 from quorumbook.cluster.services.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS
-from quorumbook.cluster.services.web.venue.delay_ends import delay_end
+from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError, delay_end
 from quorumbook.cluster.services.web.views.delay_results import after_delay
 from quorumbook.cluster.services.web.views.meaning import Order, OrderTerms
 from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.web.serving.operations import Call
     from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
 
-_Answer = TypeVar("_Answer")
+Outcome = Placed | Problem | ClientError | StillWaitingError
 TERMS: Final = (
     *("market", "intent", "price", "lots", "time_in_force", "client_order_id", "expiry_ns"),
     *("self_trade", "spend", "flags", "group"),
@@ -97,31 +97,95 @@ async def place_orders(
     last_edits: Sequence[int | None] = (),
 ) -> list[Placed | ProblemAnswer]:
     """Do the same for orders that are sent together, and return the answer to each."""
-    account, noted = call.account, [_noted(call, one) for one in orders]
-    if any(one is not None for one in last_edits):
-        await read_texts(call.services, [one.market for one in orders])
-    with WaitingFor(Stage.NODES):
-        earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
+    batch = Batch(call, orders, may_repeat=may_repeat)
+    await batch.check(are_own_ids, last_edits or [None] * len(orders))
+    sent = batch.unanswered()
+    await batch.send(wait=True)
     answers = [
-        await _or_problem(
-            call, answer_without_sending(call, earlier, order, edit, is_own_id=is_own_id)
-        )
-        for order, is_own_id, edit in zip(
-            orders, are_own_ids, last_edits or [None] * len(orders), strict=True
-        )
+        one if isinstance(one, Placed) else answer_for(call, one) for one in batch.outcomes()
     ]
-    new = [order for order, answer in zip(orders, answers, strict=True) if answer is None]
-    for order in new:
-        earlier.note_sent(order)
-    outcomes = await act_many(call, lambda entry: entry.place_many(new, account=account), new)
-    pairs = list(zip(new, outcomes, strict=True))
-    for one, reply in zip(compress(noted, (it is None for it in answers)), outcomes, strict=True):
-        one.order_id = reply.result if isinstance(reply, Reply) else 0
-    results = [await _or_problem(call, _answer(earlier, *both)) for both in pairs]
     if _may_wait(call.services.exchange.client.orders):
-        results = await asyncio.gather(*map(partial(_with_delay, call), new, results))
-    sent = iter(results)
-    return [answer or next(sent) for answer in answers]
+        delayed = await asyncio.gather(*(_with_delay(call, orders[at], answers[at]) for at in sent))
+        for at, answer in zip(sent, delayed, strict=True):
+            answers[at] = answer
+    return answers
+
+
+class Batch:
+    """Orders that are sent together. Each is named by its position, and has its own outcome."""
+
+    def __init__(self, call: Call, orders: Sequence[NewOrder], *, may_repeat: bool) -> None:
+        """Begin without outcomes."""
+        self._call, self._orders, self._may_repeat = call, orders, may_repeat
+        self._noted = [_noted(call, one) for one in orders]
+        self._outcomes: dict[int, Outcome] = {}
+
+    async def check(
+        self,
+        are_own_ids: Sequence[bool],
+        last_edits: Sequence[int | None],
+        answer_by: float | None = None,
+    ) -> None:
+        """Answer the retries, and the orders that may not be sent. Raises ClientError, Problem."""
+        call, retries = self._call, self._call.services.retries
+        if any(one is not None for one in last_edits):
+            await read_texts(call.services, [one.market for one in self._orders])
+        with WaitingFor(Stage.NODES):
+            earlier = await retries.earlier_orders(call.account, may_repeat=self._may_repeat)
+        self._earlier, earlier.answer_by = earlier, answer_by
+        for at, order in enumerate(self._orders):
+            try:
+                before = await answer_without_sending(
+                    call, earlier, order, last_edits[at], is_own_id=are_own_ids[at]
+                )
+            except (Problem, ClientError, StillWaitingError) as error:
+                self._outcomes[at] = error
+            else:
+                if before is not None:
+                    self._outcomes[at] = before
+
+    def unanswered(self) -> list[int]:
+        """Return the positions of the orders without an outcome."""
+        return [at for at in range(len(self._orders)) if at not in self._outcomes]
+
+    def fail(self, positions: Iterable[int], error: Problem | ClientError) -> None:
+        """Give some orders an error as their outcome."""
+        self._outcomes.update(dict.fromkeys(positions, error))
+
+    async def send(self, *, wait: bool) -> None:
+        """Send the orders without an outcome. Raises ClientError, Problem.
+
+        Without `wait`, the outcome of an order that enters a taker delay is NewlyWaitingError.
+        """
+        call, earlier, positions = self._call, self._earlier, self.unanswered()
+        new = [self._orders[at] for at in positions]
+        for order in new:
+            earlier.note_sent(order)
+        replies = await act_many(
+            call,
+            lambda entry: entry.place_many(new, account=call.account, wait=wait),
+            new,
+            may_be_delayed=wait,
+        )
+        for at, order, reply in zip(positions, new, replies, strict=True):
+            if isinstance(reply, Reply):
+                self._noted[at].order_id = reply.result
+                if reply.is_waiting:
+                    earlier.note_placed(reply.result, order)
+                    self._outcomes[at] = NewlyWaitingError(reply.result)
+                    continue
+            try:
+                self._outcomes[at] = await _answer(earlier, order, reply)
+            except (Problem, ClientError, StillWaitingError) as error:
+                self._outcomes[at] = error
+
+    def outcomes(self) -> list[Outcome]:
+        """Return the outcome of each order, once all have one."""
+        return [self._outcomes[at] for at in range(len(self._orders))]
+
+
+class NewlyWaitingError(StillWaitingError):
+    """The order waits for its taker delay, and this request has placed it."""
 
 
 def _noted(call: Call, order: Order) -> NotedOrder:
@@ -186,20 +250,20 @@ async def _answer(earlier: EarlierOrders, order: Order, outcome: Reply | ClientE
         if before is None:
             raise outcome
         return before
-    if earlier.feed is not None:
-        earlier.feed.note_placed(outcome.result, order)
+    earlier.note_placed(outcome.result, order)
     if not outcome.filled:
         return placed_with(outcome.log_index, outcome.result, order.client_order_id, 0, ())
     return await placed(earlier.feed, outcome, order.client_order_id)
 
 
-async def _or_problem(call: Call, work: Awaitable[_Answer]) -> _Answer | ProblemAnswer:
-    try:
-        return await work
-    except (Problem, ClientError) as error:
+def answer_for(call: Call, error: Problem | ClientError | StillWaitingError) -> ProblemAnswer:
+    """Return the answer to one order of several that has not succeeded."""
+    if isinstance(error, StillWaitingError):
+        problem = Problem(504, "outcome_unknown", f"{error}: ask again", status=UNKNOWN)
+    else:
         problem = error if isinstance(error, Problem) else problem_of(error)
-        note_failure(call, problem)
-        return problem.answer()
+    note_failure(call, problem)
+    return problem.answer()
 
 
 async def _send(account: int, one: Order, orders: OrderEntry) -> Reply:

@@ -22,6 +22,8 @@ from quorumbook.cluster.services.web.venue.market_lists import (
     UNUSED_SECONDS,
     MarketLists,
 )
+from quorumbook.cluster.services.web.venue.match_events import MatchEvents
+from quorumbook.cluster.services.web.venue.notes import Notes
 from quorumbook.cluster.services.web.venue.past import Past
 from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
 
@@ -51,6 +53,8 @@ class Markets:
         self._clock = clock
         self._past = past
         self.lists: Final = MarketLists(client.queries, clock)
+        self.matches: Final = MatchEvents(client.queries)
+        self.notes: Final = Notes(client.queries)
         self.events: Final = self.lists.events
         self.markets: Final = self.lists.markets
         self.of_event: Final = self.lists.of_event
@@ -170,7 +174,8 @@ class Markets:
     async def _read_changes(self, wanted: set[int]) -> None:
         queries, feed = self._client.queries, self._feed
         subscription = None if feed is None else (feed, feed.beginnings)
-        counts = await queries.treasury(linearizable=False)
+        # A note halts its markets, and so brings on this reading.
+        counts, _ = await asyncio.gather(queries.treasury(linearizable=False), self.notes.read())
         if counts.schedules != len(self.schedules):
             await self._read_schedules()
         new_events = range(self.last_event + 1, counts.events + 1)

@@ -1,5 +1,6 @@
 """What the catalogue says about an event or a market."""
 
+from collections.abc import Mapping
 from typing import Annotated, Final
 
 import msgspec
@@ -16,6 +17,25 @@ class SeriesPeriod(msgspec.Struct, frozen=True):
     name: str
     starts_at: int
     ends_at: int
+
+
+class MatchLine(msgspec.Struct, frozen=True):
+    """A line of a match. YES is the home team, or Over.
+
+    `number` is what a spread adds to the home team's score, the total to exceed, or the map.
+    """
+
+    kind: Annotated[str, one_of(("spread", "total", "map"))]
+    number: str
+    home: str
+    away: str
+
+
+class ValueRange(msgspec.Struct, frozen=True):
+    """YES wins if a source's value is at least `low`, and below `high`. Null means no limit."""
+
+    low: str | None
+    high: str | None
 
 
 class TextChange(msgspec.Struct, frozen=True):
@@ -37,6 +57,18 @@ class Evidence(msgspec.Struct, frozen=True):
 
     hash: str
     text: str
+
+
+class Note(msgspec.Struct, frozen=True):
+    """A dated clarification of the rules. `hash` is the SHA-256 of `text`, as it is in the log.
+
+    `market` is null for a note about the whole event, and `text` while the catalogue lacks it.
+    """
+
+    market: int | None
+    added_at: int
+    hash: str
+    text: str | None
 
 
 class About(msgspec.Struct, frozen=True):
@@ -62,6 +94,9 @@ class About(msgspec.Struct, frozen=True):
     sides: tuple[str, ...] = ()
     """The teams that YES and NO stand for."""
     postponed: bool = False
+    line: MatchLine | None = None
+    note_texts: Mapping[bytes, str] = {}
+    """By their hash. One that the log lacks is not a note."""
 
 
 def with_correction(about: About, other: About) -> About:

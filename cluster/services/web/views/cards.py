@@ -5,10 +5,10 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.cluster.services.web.views.about import SeriesPeriod
+from quorumbook.cluster.services.web.views.about import MatchLine, SeriesPeriod, ValueRange
 from quorumbook.cluster.services.web.views.choices import KindName, StateName
 from quorumbook.cluster.services.web.views.market_views import EventView, Proposal
-from quorumbook.cluster.services.web.views.odds import likeliest_first
+from quorumbook.cluster.services.web.views.odds import likeliest_first, most_open_first
 
 MARKETS_SHOWN: Final = 2
 
@@ -34,12 +34,15 @@ class CardMarket(msgspec.Struct, frozen=True):
     postponed: bool = False
     proposal: Proposal | None = None
     event_kind: KindName = "independent"
+    line: MatchLine | None = None
+    range: ValueRange | None = None
 
 
 class Card(msgspec.Struct, frozen=True):
     """An event without its texts. `markets` has the two likeliest of its `market_count`.
 
     For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
+    `lines` are a match's spread, total and maps. Of a series' strikes, it has the two most open.
     `last_edit` is when a text of the event or of one of its markets was last edited, or 0.
     """
 
@@ -55,12 +58,18 @@ class Card(msgspec.Struct, frozen=True):
     markets: list[CardMarket]
     match_markets: tuple[CardMarket, ...] = ()
     last_edit: int = 0
+    lines: tuple[CardMarket, ...] = ()
 
 
 def card_of(event: EventView) -> Card:
     """Return an event's card. Without a picture of its own, it has that of a market."""
-    likeliest = likeliest_first(event.markets)[:MARKETS_SHOWN]
-    changes = chain(event.text_changes, *(one.text_changes for one in event.markets))
+    named = [market for market in event.markets if market.log_name]
+    has_strikes = event.series and event.kind == "independent"
+    likeliest = (most_open_first if has_strikes else likeliest_first)(named)[:MARKETS_SHOWN]
+    changes = chain(
+        event.text_changes, *(one.text_changes for one in (*event.markets, *event.lines))
+    )
+    noted = (note.added_at for market in (*event.markets, *event.lines) for note in market.notes)
     return Card(
         id=event.id,
         name=event.name,
@@ -70,12 +79,13 @@ def card_of(event: EventView) -> Card:
         volume=event.volume,
         closes_at=event.closes_at,
         series=event.series,
-        last_edit=max((one.changed_at for one in changes), default=0),
-        market_count=len(event.markets),
+        last_edit=max(chain((one.changed_at for one in changes), noted), default=0),
+        market_count=len(named),
         markets=msgspec.convert(likeliest, list[CardMarket], from_attributes=True),
         match_markets=msgspec.convert(
             event.markets if _is_match(event) else (), tuple[CardMarket, ...], from_attributes=True
         ),
+        lines=msgspec.convert(event.lines, tuple[CardMarket, ...], from_attributes=True),
     )
 
 

@@ -1,6 +1,6 @@
 """Events and markets as the API shows them. Everything about a market is in YES prices."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Annotated, Final, NamedTuple
 
 import msgspec
@@ -10,10 +10,20 @@ from quorumbook.client.history.records import TradeRecord
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
+from quorumbook.client.record_types.staff_records import NoteRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
+from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.services.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
-from quorumbook.cluster.services.web.views.about import About, Evidence, SeriesPeriod, TextChange
+from quorumbook.cluster.services.web.views.about import (
+    About,
+    Evidence,
+    MatchLine,
+    Note,
+    SeriesPeriod,
+    TextChange,
+    ValueRange,
+)
 from quorumbook.cluster.services.web.views.amounts import (
     PRICE_PLACES,
     optional_price,
@@ -126,14 +136,22 @@ class MarketView(msgspec.Struct, frozen=True):
     up_or_down: bool = False
     """Whether YES means that a price goes up in a period of a series, and NO that it goes down."""
     sides: tuple[str, ...] = ()
-    """The names of YES and NO if they are the two teams of a match; else empty."""
+    """The names of YES and NO in a match, such as its teams or "Over 8.5"; else empty."""
     postponed: bool = False
     """Whether it is about a match that has no valid starting time."""
     taker_delay_ms: int = 0
+    line: MatchLine | None = None
+    range: ValueRange | None = None
+    notes: tuple[Note, ...] = ()
+    """The clarifications of its rules and of its event's, the oldest first."""
 
 
 class EventView(msgspec.Struct, frozen=True):
-    """An event with its markets. Of an `exclusive` one exactly one market's YES wins."""
+    """An event with its markets. Of an `exclusive` one exactly one market's YES wins.
+
+    A match's `lines` are the markets of a second event, which lists leave out. That event names the
+    match in `match_event`.
+    """
 
     id: int
     name: str
@@ -151,6 +169,8 @@ class EventView(msgspec.Struct, frozen=True):
     log_name: str
     text_changes: tuple[TextChange, ...]
     series: SeriesPeriod | None
+    lines: tuple[MarketView, ...] = ()
+    match_event: int | None = None
 
 
 class Book(msgspec.Struct, frozen=True):
@@ -186,6 +206,8 @@ class Known(NamedTuple):
     change: int | None
     """Of the price of YES, in a day."""
     about_event: About
+    notes: Sequence[NoteRecord] = ()
+    """Of its event, and of all markets there."""
 
 
 def state_name(state: int) -> str:
@@ -243,7 +265,7 @@ def past_trade(trade: TradeRecord) -> Trade:
 
 def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
-    record, event, ticker, details, schedule, about, change, about_event = known
+    record, event, ticker, details, schedule, about, change, about_event, _ = known
     newest = ticker or record
     state, evidence = newest.state, _evidence(known)
     rules, times, terms = details.rules, details.times, details.terms
@@ -293,7 +315,26 @@ def market_view(known: Known) -> MarketView:
         sides=about.sides,
         postponed=about.postponed,
         taker_delay_ms=-(-details.taker_delay_ns // MS),  # Rounds up.
+        line=about.line,
+        range=_range(record.name),
+        notes=_notes(known),
     )
+
+
+def _notes(known: Known) -> tuple[Note, ...]:
+    """Return the notes that bear on a market. In an exclusive event, that is all of them."""
+    texts, is_pooled = known.about_event.note_texts, known.event and known.event.exclusive
+    return tuple(
+        Note(note.market or None, note.at_ns // MS, note.text_hash.hex(), texts.get(note.text_hash))
+        for note in known.notes
+        if is_pooled or note.market in {0, known.record.number}
+    )
+
+
+def _range(name: str) -> ValueRange | None:
+    if (prices := range_in(name)) is None:
+        return None
+    return ValueRange(*(f"{bound:f}" if bound.is_finite() else None for bound in prices))
 
 
 def event_view(

@@ -14,6 +14,11 @@ def likeliest_first(markets: Iterable[MarketView]) -> list[MarketView]:
     return sorted(markets, key=lambda one: (one.state in CLOSED_NAMES, -_chance(one)))
 
 
+def most_open_first(markets: Iterable[MarketView]) -> list[MarketView]:
+    """Return those that trade by their distance from an even chance, and then the others."""
+    return sorted(markets, key=lambda one: (one.state in CLOSED_NAMES, abs(2 * _chance(one) - 1)))
+
+
 def odds_text(markets: Sequence[MarketView]) -> str:
     """Return an event's chances or its result in one sentence; "" while it has no price."""
     ranked = likeliest_first(markets)

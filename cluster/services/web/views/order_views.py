@@ -188,6 +188,17 @@ class Placed(msgspec.Struct, frozen=True):
     after_delay: AfterDelay | UnsetType = UNSET
 
 
+class Pending(msgspec.Struct, frozen=True):
+    """A joined order whose result is not known yet, as during a taker delay.
+
+    Send it to `POST /v1/orders` with its idempotency key: the answer is its result. `repeated`:
+    an earlier request has sent it.
+    """
+
+    repeated: bool
+    status: str = "pending"
+
+
 class Done(msgspec.Struct, frozen=True):
     """A command that the exchange has executed. `repeated`: for an earlier, equal request."""
 

@@ -7,7 +7,7 @@ import './wallet/connect-dialog';
 import type { ConnectDialog } from './wallet/connect-dialog';
 import './front/event-list';
 import './event/event-page';
-import { exchange } from './state/exchange';
+import { exchange, seesEverything } from './state/exchange';
 import './frame/last-visit';
 import { isShutOut, isStranger, memberNotice, memberPages, membersOnlyView, visitorButtons } from './play/member-parts';
 import { moderatorPages } from './moderator/moderator-parts';
@@ -104,8 +104,7 @@ export class Page extends View {
   #account(): TemplateResult | string {
     const { session, balances } = exchange;
     if (!session) return '';
-    if (session.scopes.includes('operator'))
-      return html`<button class="plain link" @click=${logOut}>${msg('Log out')}</button>`;
+    if (seesEverything()) return html`<button class="plain link" @click=${logOut}>${msg('Log out')}</button>`;
     if (playCurrency && !session.account) return visitorButtons();
     if (!session.address)
       return html`<button

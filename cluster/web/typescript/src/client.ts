@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from './errors.js';
+import { JoinedOrders, ORDERS_PATH } from './joined.js';
 import { type ApiKey, sign } from './signing.js';
 import { Stream, type StreamOptions } from './stream.js';
 import type { Answer, Input, Item, ListPath, Method, Path, Schemas } from './types.js';
@@ -38,6 +39,7 @@ export class Client {
   readonly #key: ApiKey | undefined;
   readonly #retries: number;
   readonly #timeoutMs: number;
+  readonly #joined = new JoinedOrders((path, body, name) => this.#send('POST', new URL(path, this.#url), body, name));
 
   readonly get = this.#method('get');
   readonly post = this.#method('post');
@@ -88,16 +90,22 @@ export class Client {
     const url = addressOf(this.#url, path, terms);
     const body = terms.body === undefined ? undefined : JSON.stringify(terms.body);
     const name = method === 'GET' ? undefined : (terms.idempotencyKey ?? randomUUID());
+    const isOrder = method === 'POST' && url.pathname + url.search === ORDERS_PATH;
+    const again = (): Promise<unknown> => this.#send(method, url, body, name);
+    const first = (): Promise<unknown> =>
+      isOrder && body && name ? this.#joined.send(body, name) : this.#joined.afterOrders(method, url.pathname, again);
     let mayHaveRun = false;
     for (let attempt = 0; ; attempt++) {
       try {
-        return await this.#send(method, url, body, name);
+        return await (attempt ? again() : first());
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
         if (error.status === 'rejected' || attempt >= this.#retries) {
-          // That a later attempt failed does not prove that an earlier one did.
+          // Only the engine's rejection of an order shows that an earlier attempt did nothing either.
           const { code, message } = error;
-          throw mayHaveRun ? new ApiError({ status: 'unknown', code, message }, name, error) : error;
+          throw mayHaveRun && !(isOrder && error.isFromEngine)
+            ? new ApiError({ status: 'unknown', code, message }, name, error)
+            : error;
         }
         mayHaveRun ||= name !== undefined && error.status === 'unknown';
         await pauseAfter(error, attempt);

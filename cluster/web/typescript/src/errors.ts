@@ -16,6 +16,8 @@ export class ApiError extends Error {
   /** The field that is wrong, if one is. */
   readonly field: string | undefined;
   readonly retryAfterMs: number;
+  /** Whether the engine has rejected it, which is final for all attempts. */
+  readonly isFromEngine: boolean;
   /** Of a write. */
   readonly idempotencyKey: string | undefined;
 
@@ -25,6 +27,7 @@ export class ApiError extends Error {
     this.code = problem.code;
     this.field = problem.field;
     this.retryAfterMs = problem.retry_after_ms ?? 0;
+    this.isFromEngine = Boolean(problem.log_index);
     this.idempotencyKey = idempotencyKey;
   }
 }

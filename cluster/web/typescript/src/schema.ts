@@ -105,6 +105,27 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/orders/joined': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    get?: never;
+    put?: never;
+    /**
+     * Place up to 100 orders, each with its own idempotency key
+     * @description Each counts as a request of `POST /v1/orders` with that key, and is repeated there. They are
+     *     executed in their order. The answer waits for no taker delay: such an order is `pending`.
+     */
+    post: operations['place_joined_orders'];
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/orders/batch-cancel': {
     parameters: {
       query?: never;
@@ -1714,6 +1735,40 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/embeds/events/{event}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get an event for an embed. Blocked countries cannot */
+    get: operations['get_event_embed'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/embeds/series/{name}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get the same for a series' current period */
+    get: operations['get_series_embed'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/moderation': {
     parameters: {
       query?: never;
@@ -2244,8 +2299,76 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get fees, rebates, the market maker's result, volume and active users */
+    /** Get the daily report: volume, fees, gas, the maker's result, money in and out, and users */
     get: operations['get_revenue'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/operator/revenue/csv': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get the days of that report, or its 200 best markets, as CSV */
+    get: operations['get_revenue_csv'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/operator/users': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Find a user by name, wallet, account, order or transaction hash */
+    get: operations['search_users'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/operator/users/{wallet}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get a user's money, deposits, withdrawals, newest orders and counterparties */
+    get: operations['get_user'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/operator/orders/{order_id}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** Get any account's order with its limit, its fills, and the book at that moment */
+    get: operations['get_any_order'];
     put?: never;
     post?: never;
     delete?: never;
@@ -2509,6 +2632,31 @@ export interface components {
       results: (components['schemas']['Placed'] | components['schemas']['ProblemAnswer'])[];
     };
     /**
+     * JoinedOrders
+     * @description Requests of `POST /v1/orders` that travel together.
+     */
+    JoinedOrders: {
+      orders: components['schemas']['JoinedOrder'][];
+    };
+    /**
+     * JoinedOrder
+     * @description An order, and the Idempotency-Key that it would have alone.
+     */
+    JoinedOrder: {
+      /** @example order-1 */
+      idempotency_key: string;
+      order: components['schemas']['OrderRequest'];
+    };
+    /**
+     * JoinedPlaced
+     * @description One answer for each order, in their order.
+     */
+    JoinedPlaced: {
+      results: (
+        components['schemas']['Placed'] | components['schemas']['Pending'] | components['schemas']['ProblemAnswer']
+      )[];
+    };
+    /**
      * BatchCancel
      * @description Orders to cancel.
      */
@@ -2716,6 +2864,9 @@ export interface components {
     /**
      * EventView
      * @description An event with its markets. Of an `exclusive` one exactly one market's YES wins.
+     *
+     *     A match's `lines` are the markets of a second event, which lists leave out. That event names the
+     *     match in `match_event`.
      */
     EventView: {
       id: number;
@@ -2735,6 +2886,10 @@ export interface components {
       log_name: string;
       text_changes: components['schemas']['TextChange'][];
       series: components['schemas']['SeriesPeriod'] | null;
+      /** @default [] */
+      lines: components['schemas']['MarketView'][];
+      /** @default null */
+      match_event: number | null;
     };
     /**
      * MarketView
@@ -2799,6 +2954,12 @@ export interface components {
       postponed: boolean;
       /** @default 0 */
       taker_delay_ms: number;
+      /** @default null */
+      line: components['schemas']['MatchLine'] | null;
+      /** @default null */
+      range: components['schemas']['ValueRange'] | null;
+      /** @default [] */
+      notes: components['schemas']['Note'][];
     };
     /**
      * Proposal
@@ -2855,6 +3016,39 @@ export interface components {
       text: string;
     };
     /**
+     * MatchLine
+     * @description A line of a match. YES is the home team, or Over.
+     *
+     *     `number` is what a spread adds to the home team's score, the total to exceed, or the map.
+     */
+    MatchLine: {
+      /** @enum {string} */
+      kind: 'spread' | 'total' | 'map';
+      number: string;
+      home: string;
+      away: string;
+    };
+    /**
+     * ValueRange
+     * @description YES wins if a source's value is at least `low`, and below `high`. Null means no limit.
+     */
+    ValueRange: {
+      low: string | null;
+      high: string | null;
+    };
+    /**
+     * Note
+     * @description A dated clarification of the rules. `hash` is the SHA-256 of `text`, as it is in the log.
+     *
+     *     `market` is null for a note about the whole event, and `text` while the catalogue lacks it.
+     */
+    Note: {
+      market: number | null;
+      added_at: number;
+      hash: string;
+      text: string | null;
+    };
+    /**
      * Page[Card]
      * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
      */
@@ -2868,6 +3062,7 @@ export interface components {
      * @description An event without its texts. `markets` has the two likeliest of its `market_count`.
      *
      *     For a match that can end in a draw, `match_markets` has home, draw and away, in this order.
+     *     `lines` are a match's spread, total and maps. Of a series' strikes, it has the two most open.
      *     `last_edit` is when a text of the event or of one of its markets was last edited, or 0.
      */
     Card: {
@@ -2885,6 +3080,8 @@ export interface components {
       match_markets: components['schemas']['CardMarket'][];
       /** @default 0 */
       last_edit: number;
+      /** @default [] */
+      lines: components['schemas']['CardMarket'][];
     };
     /**
      * CardMarket
@@ -2918,6 +3115,10 @@ export interface components {
        * @enum {string}
        */
       event_kind: 'independent' | 'exclusive' | 'augmented';
+      /** @default null */
+      line: components['schemas']['MatchLine'] | null;
+      /** @default null */
+      range: components['schemas']['ValueRange'] | null;
     };
     /**
      * Categories
@@ -3669,7 +3870,7 @@ export interface components {
     Session: {
       account: number | null;
       address: string | null;
-      scopes: ('operator' | 'read' | 'trade')[];
+      scopes: ('operator' | 'read' | 'reader' | 'trade')[];
       csrf_token: string | null;
       expires_at: number | null;
     };
@@ -3708,7 +3909,7 @@ export interface components {
     LoggedIn: {
       account: number | null;
       address: string | null;
-      scopes: ('operator' | 'read' | 'trade')[];
+      scopes: ('operator' | 'read' | 'reader' | 'trade')[];
       csrf_token: string | null;
       expires_at: number | null;
       /** @default false */
@@ -3797,6 +3998,8 @@ export interface components {
     /**
      * PastPeriod
      * @description A period, and what YES pays in each of its markets; null until that is final.
+     *
+     *     Of ranges, `winner` is the title of the one that has won.
      */
     PastPeriod: {
       event: number;
@@ -3804,6 +4007,8 @@ export interface components {
       starts_at: number;
       ends_at: number;
       results: (string | null)[];
+      /** @default null */
+      winner: string | null;
     };
     /**
      * Scores
@@ -4217,6 +4422,15 @@ export interface components {
       cash_out: string | null;
       /** @default 0 */
       returned: string;
+    };
+    /**
+     * Embed
+     * @description A card, with all else that is needed to show it.
+     */
+    Embed: {
+      card: components['schemas']['Card'];
+      play_currency: string;
+      refunded: number[];
     };
     /**
      * OwnRole
@@ -4740,21 +4954,23 @@ export interface components {
      * @description Days with activity from the newest, and markets from the highest `net`.
      *
      *     `rewards` is what users have earned with resting orders and referrals; null if both are off.
+     *     `flagged` has the wallets that mostly trade with each other.
      */
     RevenueView: {
-      total: components['schemas']['FiguresView'];
+      total: components['schemas']['PeriodFigures'];
       days: components['schemas']['RevenueDay'][];
       markets: components['schemas']['RevenueMarket'][];
-      /** @default null */
       rewards: string | null;
+      flagged: components['schemas']['PairView'][];
+      notes: string[];
     };
     /**
-     * FiguresView
-     * @description `net` is fees less rebates. `maker` is the market maker's realized profit, null without one.
+     * PeriodFigures
+     * @description The same for one or more days. `new_users` have traded for the first time.
      *
-     *     `shares` were traded. `users` are owners with a fill, without the market maker.
+     *     `gas_eth` is what settlers and claimer have spent; null without a chain.
      */
-    FiguresView: {
+    PeriodFigures: {
       fees: string;
       rebates: string;
       net: string;
@@ -4762,6 +4978,12 @@ export interface components {
       shares: string;
       trades: number;
       users: number;
+      volume: string;
+      deposits: string;
+      withdrawals: string;
+      new_users: number;
+      returning_users: number;
+      gas_eth: string | null;
     };
     /**
      * RevenueDay
@@ -4769,7 +4991,7 @@ export interface components {
      */
     RevenueDay: {
       day: string;
-      figures: components['schemas']['FiguresView'];
+      figures: components['schemas']['PeriodFigures'];
     };
     /**
      * RevenueMarket
@@ -4780,6 +5002,129 @@ export interface components {
       name: string;
       event_name: string;
       figures: components['schemas']['FiguresView'];
+    };
+    /**
+     * FiguresView
+     * @description `net` is fees less rebates. `maker` is the market maker's realized profit, null without one.
+     *
+     *     `volume` is the face value of the traded `shares`. `users` are owners with a fill, without the
+     *     market maker.
+     */
+    FiguresView: {
+      fees: string;
+      rebates: string;
+      net: string;
+      maker: string | null;
+      shares: string;
+      trades: number;
+      users: number;
+      volume: string;
+    };
+    /**
+     * PairView
+     * @description What two users have traded with each other, also as a percentage of each one's volume.
+     */
+    PairView: {
+      owner: components['schemas']['UserView'];
+      peer: components['schemas']['UserView'];
+      volume: string;
+      trades: number;
+      last_at: number;
+      owner_percent: number;
+      peer_percent: number;
+      is_flagged: boolean;
+    };
+    /**
+     * UserView
+     * @description The owner of a wallet. `account` is null before the first deposit.
+     */
+    UserView: {
+      account: number | null;
+      wallet: string;
+      name: string | null;
+    };
+    /**
+     * RevenueFile
+     * @description The text of a CSV file.
+     */
+    RevenueFile: {
+      csv: string;
+    };
+    /**
+     * UserMatches
+     * @description All matches. `notes` say what was not searched, or why a transaction is unknown.
+     */
+    UserMatches: {
+      data: components['schemas']['UserMatch'][];
+      notes: string[];
+    };
+    /**
+     * UserMatch
+     * @description A user whom the text may mean. `detail` says what a transaction has done for them.
+     */
+    UserMatch: {
+      /** @enum {unknown} */
+      by: 'account' | 'name' | 'order' | 'transaction' | 'wallet';
+      user: components['schemas']['UserView'];
+      order_id: string | null;
+      detail: string | null;
+    };
+    /**
+     * UserReport
+     * @description Where a user's money is, the main account's newest orders, and the largest counterparties.
+     *
+     *     `in_wallet` is USDC that the user has not deposited, and is no part of the total in `funds`.
+     */
+    UserReport: {
+      user: components['schemas']['UserView'];
+      funds: {
+        [key: string]: string;
+      };
+      in_wallet: string | null;
+      transfers: components['schemas']['MoneyMove'][];
+      orders: components['schemas']['TitledOrder'][];
+      counterparties: components['schemas']['PairView'][];
+      notes: string[];
+    };
+    /**
+     * MoneyMove
+     * @description A deposit or a withdrawal, with its stage and its latest transaction.
+     */
+    MoneyMove: {
+      what: string;
+      amount: string;
+      stage: string;
+      transaction: string | null;
+      payable_at: number | null;
+    };
+    /**
+     * TitledOrder
+     * @description An order, with the title of its market.
+     */
+    TitledOrder: {
+      order: components['schemas']['RecordedOrder'];
+      title: string;
+    };
+    /**
+     * OrderReport
+     * @description An order with its first fills, and the book that it met. `notes` say what is missing.
+     */
+    OrderReport: {
+      order: components['schemas']['RecordedOrder'];
+      title: string;
+      user: components['schemas']['UserView'];
+      fills: components['schemas']['OwnFill'][];
+      book: components['schemas']['MetBookView'] | null;
+      notes: string[];
+    };
+    /**
+     * MetBookView
+     * @description The best levels just before an order traded or rested, at the prices of `outcome`.
+     */
+    MetBookView: {
+      outcome: string;
+      bids: [string, string][];
+      asks: [string, string][];
     };
     /**
      * Time
@@ -5379,6 +5724,18 @@ export interface components {
       paid?: string;
     };
     /**
+     * Pending
+     * @description A joined order whose result is not known yet, as during a taker delay.
+     *
+     *     Send it to `POST /v1/orders` with its idempotency key: the answer is its result. `repeated`:
+     *     an earlier request has sent it.
+     */
+    Pending: {
+      repeated: boolean;
+      /** @default pending */
+      status: string;
+    };
+    /**
      * ProblemAnswer
      * @description Why a request did not succeed.
      *
@@ -5733,6 +6090,42 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['BatchPlaced'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  place_joined_orders: {
+    parameters: {
+      query?: never;
+      header?: {
+        /** @description The same request with the same key runs once */
+        'Idempotency-Key'?: string;
+      };
+      path?: never;
+      cookie?: never;
+    };
+    requestBody: {
+      content: {
+        'application/json': components['schemas']['JoinedOrders'];
+      };
+    };
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['JoinedPlaced'];
         };
       };
       /** @description Not done */
@@ -8989,6 +9382,72 @@ export interface operations {
       };
     };
   };
+  get_event_embed: {
+    parameters: {
+      query?: {
+        max_age?: number;
+      };
+      header?: never;
+      path: {
+        event: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Embed'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_series_embed: {
+    parameters: {
+      query?: {
+        max_age?: number;
+      };
+      header?: never;
+      path: {
+        name: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Embed'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
   get_own_role: {
     parameters: {
       query?: never;
@@ -10133,6 +10592,132 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['RevenueView'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_revenue_csv: {
+    parameters: {
+      query?: {
+        days?: number;
+        table?: 'days' | 'markets';
+        decimal_comma?: boolean;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['RevenueFile'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  search_users: {
+    parameters: {
+      query: {
+        text: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['UserMatches'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_user: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path: {
+        wallet: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['UserReport'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_any_order: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path: {
+        order_id: number;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['OrderReport'];
         };
       };
       /** @description Not done */

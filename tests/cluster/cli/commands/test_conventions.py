@@ -73,13 +73,13 @@ def test_help_lists_each_command_in_a_section(path: str) -> None:
     assert "Other commands" not in text
 
 
-def test_top_level_help_says_what_this_is_and_lists_a_dozen_commands() -> None:
+def test_top_level_help_says_what_this_is_and_lists_only_the_first_commands() -> None:
     code, text = run("--help")
     listed = re.findall(r"^  ([a-z][a-z-]*)  ", text, re.MULTILINE)
 
     assert code == 0
     assert "exchange for prediction markets" in text
-    assert (listed[0], len(listed)) == ("demo", 12)
+    assert (listed[0], len(listed)) == ("demo", 17)
     assert "--help-all` lists all" in text
 
 

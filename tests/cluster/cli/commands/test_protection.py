@@ -159,6 +159,7 @@ def test_stolen_operators_key_is_replaced_by_following_the_page(qb: Terminal) ->
     qb(*thief, "keys", "revoke", "operator-2", code=VOTED)
 
     follow(qb, "A stolen operator's key", {"STOLEN": key_named(qb, "operator-3")["public_key"]})
+    grant(qb, "next", "operator")  # The page does this with `apply`, which needs a launch.
 
     assert "KEY_REVOKED" in qb(*thief, "pause", "halted", code=1)
     assert qb("votes", "list")["votes"] == []

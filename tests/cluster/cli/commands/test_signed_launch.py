@@ -7,7 +7,6 @@ from typing import Final
 import pytest
 
 from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.cluster.operations.machines.roles import Grant, Roles, write_roles
 from quorumbook.cluster.runtime.local.deployment import holds_cluster
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.services.settlement.bound_vault import await_settled
@@ -76,8 +75,7 @@ def test_later_switch_keeps_the_quorum_and_grant_all_takes_a_vote(qb: Terminal) 
     for name in ("operator-2", "operator-3"):  # As on an operator's own machine.
         (qb.data / "keys" / f"{name}.key").unlink()
     public = qb("keys", "init", "stranger")["public_key"]
-    write_roles(qb.data, Roles({"settler-9": Grant("replica", public)}))
-    qb("keys", "grant-all", code=VOTED)
+    qb("keys", "grant", public, "replica", code=VOTED)
     assert public not in {one["public_key"] for one in qb("keys", "roles")}
     assert read_replica_keys(qb.data / FILE) == replicas
 

@@ -194,7 +194,7 @@ class TestRunningDemo:
         chromium: Browser,  # noqa: F811 - the fixture
         kind: str,
     ) -> None:
-        """The limit leaves room for chance. `tests.benchmarks.default_bets` measures the rate."""
+        """The limit leaves room for chance. The benchmark `default_bets` measures the rate."""
         results = place_default_bets(chromium, demo.url, kind)
         assert sum(one.startswith("✓") for one in results) >= 7, results
 

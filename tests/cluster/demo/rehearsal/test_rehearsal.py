@@ -19,7 +19,6 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
 )
 from tests.cluster.operations.machines.example_file import EXAMPLE, GUARDIAN, PUBLIC, REFUSALS
 from tests.support.paths import ROOT
-from tests.support.terminal import Terminal
 
 
 @pytest.mark.integration
@@ -45,7 +44,7 @@ def test_folder_with_files_is_left_alone(tmp_path: Path) -> None:
 @pytest.mark.soak
 @pytest.mark.timeout(2_400)
 def test_guides_file_passes_all_exercises(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    page = (ROOT / "docs/exchange/real-money-launch.md").read_text()
+    page = (ROOT / "docs/start/real-money-launch.md").read_text()
     text = re.findall(r"(?s)```toml\n(.*?)```", page)[0]
     (file := tmp_path / "exchange.toml").write_text(text)
     with socket.create_server(("127.0.0.1", 0)) as real:
@@ -61,9 +60,7 @@ def test_guides_file_passes_all_exercises(tmp_path: Path, monkeypatch: pytest.Mo
             rehearsal.pause()
             rehearsal.restore()
             assert rehearsal.chain.settled_money(rehearsal.vault) == 200_000_000
-            written = tmp_path / "written.toml"
-            Terminal(rehearsal.first.data)("describe", str(written), "--rpc", rehearsal.chain.url)
+            written = read_exchange(rehearsal.first.data / "exchange.toml")
         assert not select.select([real], [], [], 0)[0]
-    terms = structs.replace(rehearsal.file.vault, address=rehearsal.vault)
     site = {"name": "Renamed in the rehearsal"}
-    assert read_exchange(written) == structs.replace(rehearsal.file, vault=terms, site=site)
+    assert written == structs.replace(rehearsal.file, site=site)

@@ -43,7 +43,17 @@ from tests.support.waiting import wait_until
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 NEEDS: Final = {
     "majority": ("node",),
-    "nodes": ("settler", "recorder", "web", "backup", "scheduler", "resolver", "maker", "exporter"),
+    "nodes": (
+        "settler",
+        "recorder",
+        "web",
+        "backup",
+        "scheduler",
+        "resolver",
+        "maker",
+        "exporter",
+        "webhooks",
+    ),
     "chain": ("settler", "claimer", "payer", "vault-audit"),
     "nats": ("publisher",),
     "web": ("agent",),
@@ -155,8 +165,12 @@ def site(tmp_path: Path) -> Iterator[Site]:
     (tmp_path / "store").mkdir()
     wishes = ["--web", "--claimer", "--payer", "--markets", str(file)]
     wishes += ["--backups", str(tmp_path / "store")]
+    (public := tmp_path / "exchange.toml").write_text(
+        f'kind = "trial"\nprofile = "dev"\nbase_port = {free_base_port()}\n'
+        f'[webhooks.receivers.dead]\nurl = "http://{LOCAL_HOST}:{free_ports(1)[0]}"\n'
+    )
     try:
-        site.terminal("up", *wishes, "--base-port", str(free_base_port()), "--detach")
+        site.terminal("up", str(public), *wishes, "--detach")
         yield site
     finally:
         if holds_cluster(site.root):

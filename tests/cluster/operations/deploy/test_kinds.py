@@ -3,17 +3,13 @@
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner, Result
 
-from quorumbook.cluster.cli.app import app
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.kinds import Kind, Traits
-from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.cluster.runtime.local.deployment import Plan
 from tests.support.terminal import Terminal
 
 PLAN = Plan(3, 7400, "dev")
-VAULT = f"--vault 0x{'11' * 20} --chain-id"
 
 
 @pytest.mark.parametrize(
@@ -72,48 +68,3 @@ def test_contradiction_is_named_and_creates_nothing(
 )
 def test_exchange_is_named_by_its_nearest_kind(traits: Traits, words: str, warnings: int) -> None:
     assert (traits.line(), len(traits.warnings())) == (f"kind: {words}", warnings)
-
-
-def create(data: Path, options: str) -> Result:
-    hosts = [f"--host=127.0.0.{number}" for number in (11, 12, 13)]
-    words = ["create", *hosts, "--web=127.0.0.4", "--url=trade.example", f"--data={data}"]
-    words.append("--backups=none")
-    providers = " ".join(f"http://127.0.0.{number}:9" for number in (1, 2, 3))
-    return CliRunner().invoke(app, words + options.split(), env={"QUORUMBOOK_RPC": providers})
-
-
-@pytest.mark.integration
-@pytest.mark.parametrize("options", ["42161", "42161 --kind real", "421614 --signed-commands"])
-def test_create_leaves_a_new_vault_on_a_public_chain_to_launch(
-    tmp_path: Path, options: str
-) -> None:
-    result = create(tmp_path / "new", f"{VAULT} {options}")
-
-    assert (result.exit_code, "`quorumbook launch`" in result.output) == (1, True)
-    assert not (tmp_path / "new").exists()
-
-
-@pytest.mark.integration
-@pytest.mark.parametrize(("kind", "is_signed"), [("", False), ("--kind real", True)])
-def test_create_restores_an_exchange_on_a_public_chain_and_warns_without_signed_commands(
-    tmp_path: Path, kind: str, *, is_signed: bool
-) -> None:
-    assert create(tmp_path / "old", f"{VAULT} 31337").exit_code == 0
-
-    result = create(tmp_path / "new", f"{VAULT} 42161 {kind} --secrets {tmp_path / 'old'}")
-
-    assert result.exit_code == 0, result.output
-    assert ("no signed commands" not in result.stderr) == is_signed
-    assert read_roles(tmp_path / "new").signed_commands == is_signed
-
-
-@pytest.mark.integration
-def test_create_gives_play_money_a_granter_also_before_a_restore(tmp_path: Path) -> None:
-    old, new = tmp_path / "old", tmp_path / "new"
-    assert "needs --vault" in create(old, "--kind real").output
-    assert "granter" in create(old, "--kind play").output
-    assert "permanently" in create(new, f"--secrets {old} --kind real {VAULT} 42161").output
-    assert "granter" in create(new, f"--secrets {old}").output
-
-    assert read_roles(new).play == "points"
-    assert read_roles(new).keys["granter"] == read_roles(old).keys["granter"]

@@ -69,7 +69,7 @@ def without_ana(founders: Founders, **keys: Any) -> Path:
 
 
 def plan(founders: Founders, file: Path, request: Request = CHANGE) -> str:
-    """Return what `launch --plan` shows, as one line."""
+    """Return what `apply --plan` shows, as one line."""
     lines = plan_of(file, founders.operator(founders.leader), request)
     return " ".join(line.removeprefix("| ").removeprefix("... ") for line in lines)
 

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from quorumbook.cluster.operations.launch import messages
 from quorumbook.cluster.operations.launch.approving import approve
 from quorumbook.cluster.operations.launch.joining import join
-from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.leading import Request, lead
 from quorumbook.cluster.operations.launch.machine_keys import choose_keys, warn_of_lost_wallets
 from quorumbook.cluster.operations.launch.operator_folder import own_files
 from quorumbook.cluster.operations.launch.review import check_other_machines, check_proposal
@@ -18,7 +18,9 @@ from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.releases.quorum import Quorum, store_quorum
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from tests.cluster.operations.launch import changes
+from quorumbook.cluster.services.webhooks.settings import KEY, SETTINGS, load_webhooks
+from quorumbook.cluster.services.webhooks.signing import read_secrets
+from tests.cluster.operations.launch import changes, changing
 from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
 from tests.support.settlement.development_chain import Development
 from tests.support.waiting import wait_until
@@ -36,10 +38,12 @@ def running(tmp_path_factory: pytest.TempPathFactory, chain: Development) -> Ite
 
 
 def propose(founders: Founders, hosts: str, top: str = "", *, anew: bool = True) -> None:
-    """End all commands, and let Ben run `launch --add`."""
+    """End all commands, and let Ben lead a change."""
     founders.kill(*founders.commands)
     file = changes.changed(founders, hosts, top)
-    founders.commands["ben"] = launch(file, founders.operator("ben"), adds=True, anew=anew)
+    founders.commands["ben"] = lead(
+        file, founders.operator("ben"), Request(anew=anew, changes=True)
+    )
     founders.step("ben")
 
 
@@ -48,7 +52,6 @@ def propose(founders: Founders, hosts: str, top: str = "", *, anew: bool = True)
     [
         ("", "", "adds no program"),
         (f'audit = "{NODES[0]}"', "", "beside a node's signer"),
-        (f'{CLAIMER}recorder = "{HOST}"', "", "cannot change hosts.recorder"),
         (CLAIMER, "encrypt_backups = false", "cannot change encrypt_backups"),
         (f'payer = "{HOST}"', "", "needs a password of the database"),
     ],
@@ -58,8 +61,8 @@ def test_other_changes_are_refused(running: Founders, hosts: str, top: str, reas
         propose(running, hosts, top)
 
 
-def test_apply_names_the_command_that_adds_the_claimer(running: Founders) -> None:
-    with pytest.raises(DeploymentError, match="launch --add"):
+def test_signed_settings_cannot_add_the_claimer(running: Founders) -> None:
+    with pytest.raises(DeploymentError, match="signed settings cannot change this"):
         changes.sign(running, "ana", changes.changed(running, CLAIMER))
     with pytest.raises(DeploymentError, match="passkeys: such wallets have no ETH"):
         changes.sign(running, "ana", changes.changed(running, "", "passkeys = true"))
@@ -131,7 +134,7 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
 
         safe = open_safe(max(founders.folder.glob(f"{HOST}-*.safe")), founders.person(HOST))
         outdated = replace(first, proposal=replace(first.proposal, replaced=HOST))
-        needs = needs_of(outdated.proposal, founders.folder)[HOST]
+        needs = needs_of(outdated.proposal)[HOST]
         with pytest.raises(RefusedError, match="these keys: claimer-wallet"):
             choose_keys(HOST, needs, outdated, safe, allows_new=False)
         warn_of_lost_wallets(safe, needs, founders.person(HOST))
@@ -154,3 +157,32 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
         changes.agree(founders, changes.changed(founders, changes.BLOCKING))
         assert changes.sync(founders) == []
         assert not changes.web_settings(founders, HOST).offers_passkeys
+
+
+def test_webhooks_are_added_changed_and_ended_and_a_safe_has_their_key(founders: Founders) -> None:
+    def apply(*names: str) -> None:
+        receivers = {name: {"url": f"https://{name}.example"} for name in names}
+        file = changing.edited(founders, webhooks={"receivers": receivers} if names else {})
+        assert host in changing.change(founders, file)
+
+    with ExitStack() as ending:
+        changes.launched(founders, ending)
+        host = changing.current(founders).hosts.recorder
+        machine = founders.machines[host]
+        apply("backend")
+        assert "+ webhooks.receivers.backend.url: https://backend" in founders.screens["cleo"]
+        assert "quorumbook-webhooks" in machine.started
+        assert "//quorumbook_webhooks:" in machine.variables("webhooks.env")["QUORUMBOOK_HISTORY"]
+        safe = open_safe(max(founders.folder.glob(f"{host}-*.safe")), founders.person(host))
+        assert safe.read("keys/webhooks.key") == (machine.data / KEY).read_bytes()
+        assert "local settings" not in founders.screens[host]
+
+        secrets = read_secrets(machine.data, "backend", 1)
+        machine.restarted.clear()
+        apply("chat")
+        assert machine.restarted == ["quorumbook-webhooks"]
+        assert [*load_webhooks(machine.data).receivers] == ["chat"]
+        assert read_secrets(machine.data, "backend", 1) == secrets
+        apply()
+        assert "quorumbook-webhooks" not in machine.units
+        assert not (machine.data / SETTINGS).exists()

@@ -177,7 +177,9 @@ def test_keys_machines_and_the_vault_cannot_be_changed(running: Founders) -> Non
         ("providers = 1", 'providers = 2\ndeposits = "fast"', "vault.deposits"),
     ):
         file.write_text(running.file.read_text().replace(old, new))
-        with pytest.raises(DeploymentError, match=rf"line \d+, {name}: `apply` cannot change"):
+        with pytest.raises(
+            DeploymentError, match=rf"line \d+, {name}: signed settings cannot change"
+        ):
             sign(running, "ana", file)
 
 

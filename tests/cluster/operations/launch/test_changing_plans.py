@@ -11,6 +11,7 @@ from quorumbook.cluster.operations.launch import messages
 from quorumbook.cluster.operations.launch.changes import rotating
 from quorumbook.cluster.operations.launch.changes.checks import check_new_keys
 from quorumbook.cluster.operations.launch.changes.members import check_members
+from quorumbook.cluster.operations.launch.choosing import procedures_for
 from quorumbook.cluster.operations.launch.joining import Options, join
 from quorumbook.cluster.operations.launch.leading import Request
 from quorumbook.cluster.operations.launch.messages import MachineKeys
@@ -77,8 +78,8 @@ def test_plan_without_a_quorum_or_with_a_known_signer_is_refused(running: Founde
     )
     with pytest.raises(RefusedError, match="Only a restore changes their number"):
         changing.plan(running, changing.edited(running, {"nodes": five}, vault=vault))
-    with pytest.raises(RefusedError, match="Edit a copy"):
-        changing.plan(running, running.folder / "ben/exchange.toml")
+    data = running.folder / "ben"
+    assert "edit a copy" in Terminal(data)("apply", str(data / "exchange.toml"), code=1)
 
 
 def test_plan_names_waits_effects_and_tasks_and_writes_nothing(running: Founders) -> None:
@@ -195,19 +196,35 @@ def test_server_refuses_options_that_it_cannot_use(running: Founders) -> None:
 @pytest.mark.parametrize(
     ("words", "reason"),
     [
-        ("--plan", "--plan needs"),
-        ("--exposed 10.0.0.1", "need --change"),
-        ("--add --change", "goes with none"),
-        ("--change --done bucket", "no open task bucket"),
+        ("--plan --done bucket", "takes no --done"),
+        ("--cancel", "takes no FILE"),
+        ("--done bucket", "no open task bucket"),
     ],
 )
 def test_command_names_a_wrong_option(running: Founders, words: str, reason: str) -> None:
     data = running.folder / "ben"
     result = Terminal(data).invoke(
-        ["launch", str(running.file), *words.split(), "--data", str(data)]
+        ["apply", str(running.file), *words.split(), "--data", str(data)]
     )
     assert result.exit_code
     assert reason in result.output
+
+
+def test_apply_chooses_the_procedures_from_the_difference(running: Founders) -> None:
+    def chosen(top: str, end: str) -> tuple[bool, ...]:
+        (file := running.folder / "chosen.toml").write_text(
+            f"{top}\n{running.file.read_text()}{end}"
+        )
+        return tuple(map(bool, procedures_for(file, running.folder / "cleo")))[:3]
+
+    claimer, origins = f'claimer = "{WEBS[1]}"\n', '[web]\ncors_origins = ["https://app.example"]'
+    assert chosen("", "") == (False, False, False)
+    assert chosen("", origins) == (True, False, False)
+    assert chosen("", claimer) == (False, True, False)
+    assert chosen("", claimer + origins) == (True, True, False)
+    assert chosen("passkeys = true", claimer) == (True, True, True)
+    with pytest.raises(DeploymentError, match="line 1, profile: a running exchange cannot change"):
+        chosen('profile = "dev"', "")
 
 
 def test_move_is_refused_while_another_node_is_down(running: Founders) -> None:

@@ -1,15 +1,15 @@
 """Operators give the maker its rate and its house, and nobody else gets either."""
 
 from contextlib import ExitStack
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets
-from quorumbook.cluster.operations.launch.settings import Local, needs_of, write_folders
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.machines.database_roles import new_passwords
+from quorumbook.cluster.operations.machines.server_settings import database_setup
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue import clients
 from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FILE
@@ -33,15 +33,11 @@ def launch_until(founders: Founders, awaited: str) -> None:
     founders.run_until(awaited, OTHERS if awaited == "to start" else ())
 
 
-def test_exchange_from_before_the_makers_role_gives_it_no_known_password(tmp_path: Path) -> None:
+def test_exchange_from_before_the_makers_role_gives_it_no_known_password() -> None:
     proposal, passwords = Proposal("", "", EXAMPLE, {}, b"", b"", "", ""), new_passwords()
     del passwords["maker"]
-    assert not any(
-        one.missing_passwords(passwords) for one in needs_of(proposal, tmp_path).values()
-    )
-    write_folders(tmp_path, Agreement(proposal), Secrets(passwords), Local())
-    (script,) = tmp_path.rglob("setup.sql")
-    assert "ALTER ROLE quorumbook_maker LOGIN;" in script.read_text()
+    assert not any(one.missing_passwords(passwords) for one in needs_of(proposal).values())
+    assert "ALTER ROLE quorumbook_maker LOGIN;" in database_setup("", passwords)
 
 
 @pytest.mark.slow

@@ -34,12 +34,7 @@ from quorumbook.cluster.operations.launch.safes import (
     unsealed_files_in,
     write_files,
 )
-from quorumbook.cluster.operations.launch.settings import (
-    Local,
-    hash_of_key,
-    needs_of,
-    write_folders,
-)
+from quorumbook.cluster.operations.launch.settings import hash_of_key, needs_of, require_approved
 from quorumbook.cluster.operations.launch.signed_settings import (
     ChangeStatement,
     Settings,
@@ -297,7 +292,7 @@ def test_restore_needs_the_quorum_that_the_safes_have_stored(installed: Founders
         for name in ("ben", NODE)
     )
     proposed = restore_of(ben)
-    needs = needs_of(proposed.proposal, installed.folder)[NODE]
+    needs = needs_of(proposed.proposal)[NODE]
     with pytest.raises(RefusedError, match="3 operators must agree"):
         review.check_proposal(proposed, ben)
     with pytest.raises(RefusedError, match="3 operators must agree"):
@@ -313,7 +308,7 @@ def test_vault_and_gas_are_paid_once(installed: Founders) -> None:
 
 def test_restored_node_keeps_signer_and_wallet_and_needs_its_own_safe(installed: Founders) -> None:
     proposed, safe = restore_of(safe_of(installed, "ben")), safe_of(installed, NODE)
-    needs = needs_of(proposed.proposal, installed.folder)[NODES[1]]
+    needs = needs_of(proposed.proposal)[NODES[1]]
     keys = choose_keys(NODES[1], needs, proposed, safe, allows_new=False)
     assert public_part("wallet", keys[SIGNER]) == proposed.signers[NODE]
     assert public_part("wallet", keys["settler-2-wallet"]) == proposed.keys["settler-1-wallet"]
@@ -342,15 +337,13 @@ def test_restore_with_other_replicas_operators_or_vault_is_refused(installed: Fo
         review.check_proposal(replace(honest, vault="0x" + "66" * 20), safe)
 
 
-def test_operator_sees_changed_markets_and_refuses_a_false_backup_key(
-    installed: Founders, tmp_path: Path
-) -> None:
+def test_operator_sees_changed_markets_and_refuses_a_false_backup_key(installed: Founders) -> None:
     safe = safe_of(installed, "ben")
     changed = replace(restore_of(safe).proposal, markets={"markets.toml": b"source = 1"})
     assert "| +markets.toml: source = 1" in review.describe(changed, safe)
     false = Secrets(backup_key=f"read:{changed.backup_key}{'00' * 32}")
     with pytest.raises(RefusedError, match="another backup key"):
-        write_folders(tmp_path, safe.agreement, false, Local())
+        require_approved(safe.agreement.proposal, false)
 
 
 def test_repeated_join_checks_the_passphrase(installed: Founders) -> None:

@@ -15,12 +15,11 @@ from msgspec import structs, to_builtins
 from quorumbook import Client
 from quorumbook.cluster.cli.commands.options import history_lag
 from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.cluster.operations.deploy.settings_text import dotted
 from quorumbook.cluster.operations.launch import local_settings
 from quorumbook.cluster.operations.launch.approving import approve
 from quorumbook.cluster.operations.launch.invitations import invitations_in
 from quorumbook.cluster.operations.launch.joining import join
-from quorumbook.cluster.operations.launch.leading import launch
+from quorumbook.cluster.operations.launch.leading import Request, lead
 from quorumbook.cluster.operations.launch.settings import limits_of, needs_of
 from quorumbook.cluster.operations.launch.voting import active_keys
 from quorumbook.cluster.operations.public_file.exchange_file import (
@@ -28,6 +27,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     exchange_text,
     parse_exchange,
 )
+from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.venue import clients
 from quorumbook.cluster.services.backups.backup_key import BackupKey, write_key
 from quorumbook.cluster.services.web.settings import load_settings
@@ -124,8 +124,8 @@ def test_file_and_limits_are_the_guides(exchange: ReferenceExchange) -> None:
 
 
 @pytest.mark.slow
-def test_programs_and_roles_are_the_guides(exchange: ReferenceExchange, tmp_path: Path) -> None:
-    needs = needs_of(structs.replace(exchange.agreement.proposal, text=guide_text()), tmp_path)
+def test_programs_and_roles_are_the_guides(exchange: ReferenceExchange) -> None:
+    needs = needs_of(structs.replace(exchange.agreement.proposal, text=guide_text()))
     for host, machine in zip(GUIDE.hosts.all, exchange.machines.values(), strict=True):
         running = {unit.removeprefix("quorumbook-") for unit in machine.processes}
         assert running == {*needs[host].parts, "reporter"} - {*NOT_RUN, "postgresql"}
@@ -142,9 +142,13 @@ def test_programs_and_roles_are_the_guides(exchange: ReferenceExchange, tmp_path
 
 @pytest.mark.slow
 def test_settings_are_those_that_join_writes(exchange: ReferenceExchange) -> None:
+    proposal = exchange.agreement.proposal
+    needs = needs_of(proposal, exchange.agreement.vault)
     for machine in exchange.machines.values():
         machine.own_settings = (*LOCAL_SETTINGS, "timing.heartbeat_ms", "timing.election_")
-        local_settings.files_for_safe(machine, exchange.agreement, exchange.person("comparison"))
+        local_settings.files_for_safe(
+            machine, proposal, needs[machine.host], exchange.person("comparison")
+        )
     assert exchange.screens["comparison"] == []
     chain = load_settings(exchange.machines[SERVER].data / "web-1/web.toml").chain
     assert chain is not None
@@ -216,7 +220,9 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     )
     for host in hosts.resolvers[1:]:
         exchange.new_machine(host)
-    with closing(launch(file, exchange.as_operator("ana"), adds=True, anew=True)) as leading:
+    with closing(
+        lead(file, exchange.as_operator("ana"), Request(anew=True, changes=True))
+    ) as leading:
         next(leading)
         invited, machines = invitations_in(exchange.data), exchange.machines
         assert invited.keys() == {*hosts.resolvers, "ben", "cleo"}
@@ -233,6 +239,6 @@ def test_added_maker_quotes_a_series_whose_resolvers_are_on_new_servers(
     exchange.wait(lambda: not exchange.read(has_bids))
     assert exchange.process_ids()["node"] == nodes
     assert not [line for line in exchange.screens[SERVER] if "local settings" in line]
-    jobs = (machines[SERVER].root / "etc/prometheus/prometheus.yml").read_text()
+    jobs = (machines[SERVER].root / "etc/prometheus/targets.json").read_text()
     for program, number in (("maker", 1), ("resolver", 3), ("reporter", 6)):
         assert str(exchange.address(program, number)) in jobs

@@ -82,7 +82,7 @@ def test_web_machine_takes_the_shared_keys_from_the_other_ones_safe(
 ) -> None:
     keys = files_in(running.machines[host].data, "web-*/*.key")
     lose(running, host)
-    needs = needs_of(running.letter(host).agreement.proposal, running.folder)[WEBS[1]]
+    needs = needs_of(running.letter(host).agreement.proposal)[WEBS[1]]
     assert {one.name for one in needs.keys if one.made_on} == WEB_KEYS
     for safe_of, new_keys, reason in (
         ("", True, "the file of any web machine"),
@@ -115,7 +115,10 @@ def test_resolver_without_a_safe_gets_a_new_key_and_shows_only_fixed_texts(
 ) -> None:
     lose(running, RESOLVER)
     machine = running.machines[RESOLVER]
-    monkeypatch.setattr(machine, "own", lambda *_: sys.stderr.write("free text"))
+    install = machine.install
+    monkeypatch.setattr(
+        machine, "install", lambda at: sys.stderr.write("free text") and install(at)
+    )
     running.commands[RESOLVER] = joining(running, RESOLVER, "", new_keys=True)
     running.step(RESOLVER)
     running.kill(RESOLVER)

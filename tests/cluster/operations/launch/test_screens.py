@@ -61,6 +61,7 @@ def toml_of(value: object) -> str:
 
 def test_each_text_of_the_public_file_has_a_length() -> None:
     values = to_builtins(LAUNCH.file)
+    del values["client_tls"]  # It is unset, which TOML cannot say.
     hosts = values["hosts"]
     del hosts["standby"], hosts["database_url"]  # The file has both under `database`.
     others = (["192.0.2.7", "a" * 256], f"postgresql://owner@{'a' * 256}/name")

@@ -69,9 +69,7 @@ async def bet(exchange: ReferenceExchange, house: int, accounts: list[int]) -> N
 def trade_and_die(exchange: ReferenceExchange, wallets: list[ChainWallet]) -> bytes:
     """Give each wallet cash, positions and a parlay. Return the page as a user would save it."""
     qb = exchange.command
-    exchange.chain.deposit(
-        exchange.vault, [bytes.fromhex(one.address[2:]) for one in wallets], 10**8
-    )
+    exchange.deposit([wallet.address for wallet in wallets], 10**8)
     exchange.add_trader("bookmaker", 100 * USDC)
     event = qb("event", "create", "Weather", "--independent")["event"]
     for name in ("Rain", "Wind"):

@@ -1,4 +1,4 @@
-"""Units, Prometheus's jobs and the manual's table come from the table of programs."""
+"""Units and Prometheus's jobs come from the table of programs."""
 
 import re
 
@@ -10,7 +10,7 @@ from tests.support.paths import ROOT
 
 
 def test_generated_files_are_current() -> None:
-    """If this fails: python -m quorumbook.cluster.operations.deploy."""
+    """If this fails: python -m quorumbook.cluster.operations.machines."""
     files = generated_files(ROOT)
 
     assert [file.name for file, text in files.items() if file.read_text() != text] == []

@@ -13,8 +13,9 @@ from threading import Thread
 
 import pytest
 
+from quorumbook.cluster.operations.machines.server_settings import WEB_PROCESSES, proxy_files
+from quorumbook.config import Endpoint
 from tests.support.namespaces.network import isolated_network
-from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.balancing_proxy import documented_caddyfile
 
@@ -46,10 +47,13 @@ def web_process(port: int, ready: set[int]) -> Iterator[None]:
             server.shutdown()
 
 
+ENDS = [Endpoint("127.0.0.1", port) for port in (7500, 7501)]
+
+
 def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_path: Path) -> None:
-    options = "--host a --host b --host c --url localhost:8443 --web 127.0.0.1 --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
-    settings = tmp_path / "new/machines/127.0.0.1/caddy/Caddyfile"
+    settings = tmp_path / "Caddyfile"
+    for name, text in proxy_files("https://localhost:8443", ENDS, has_certificate=False).items():
+        (tmp_path / name).write_text(text)
 
     def cancel() -> str:
         try:
@@ -79,10 +83,10 @@ def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_pat
                 await_answer_of(port)
 
 
-def test_manual_has_the_same_settings_for_two_processes_of_up(tmp_path: Path) -> None:
-    options = "--host a --host b --host c --url trade.example --web 127.0.0.1 --web 127.0.0.1"
-    Terminal(tmp_path / "new")("create", *options.split(), "--backups=none")
-    written = (tmp_path / "new/machines/127.0.0.1/caddy/Caddyfile").read_text()
+def test_manual_has_the_same_settings_for_two_processes_of_up() -> None:
+    files = proxy_files("https://trade.example", ENDS, has_certificate=False)
+    written = files["Caddyfile"].replace(f"import {WEB_PROCESSES}", "")
+    written = written.replace("(web) {", f"(web) {{ {files[WEB_PROCESSES]}")
     own, documented = (
         re.sub(r"#.*|https://", "", text[text.index("(web)") :]).split()
         for text in (written, documented_caddyfile())

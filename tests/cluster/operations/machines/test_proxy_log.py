@@ -12,9 +12,10 @@ import pytest
 
 from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.operations.machines.server_settings import (
+    WEB_PROCESSES,
     logs_credentials,
-    proxy_settings,
-    with_log_filter,
+    proxy_files,
+    upgraded_caddyfile,
 )
 from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
@@ -22,12 +23,7 @@ from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 
 SECRET = "a-secret-value"  # noqa: S105 - only for this test
-WEB = [Endpoint("127.0.0.1", 7500)]
-
-
-def without_filter(caddyfile: str) -> str:
-    """Return the settings as 0.8.0 wrote them."""
-    return re.sub(r"(?s)\t# Caddy logs.*?\n\t}\n", "", caddyfile, count=1)
+FILES = proxy_files("https://trade.example", [Endpoint("127.0.0.1", 7500)], has_certificate=False)
 
 
 @pytest.mark.integration
@@ -35,9 +31,10 @@ def without_filter(caddyfile: str) -> str:
 def test_caddy_logs_a_failed_request_without_its_headers_and_its_query(tmp_path: Path) -> None:
     port, closed = free_ports(2)
     web = [Endpoint("127.0.0.1", closed)]
-    text = proxy_settings(f"http://127.0.0.1:{port}", web, has_certificate=False)
+    files = proxy_files(f"http://127.0.0.1:{port}", web, has_certificate=False)
     only_here = "\tadmin off\n\tdefault_bind 127.0.0.1\n\tskip_install_trust"
-    (tmp_path / "Caddyfile").write_text(text.replace("\tskip_install_trust", only_here))
+    for name, text in files.items():
+        (tmp_path / name).write_text(text.replace("\tskip_install_trust", only_here))
     log, variables = tmp_path / "log", {"HOME": str(tmp_path), "PATH": os.environ["PATH"]}
 
     def is_logged() -> bool:
@@ -68,11 +65,27 @@ def test_every_whole_caddyfile_of_the_manual_has_the_filter() -> None:
     assert [block for block in sites if logs_credentials(block)] == []
 
 
-def test_older_caddyfile_gets_the_filter_and_keeps_its_edits() -> None:
-    new = proxy_settings("https://trade.example", WEB, has_certificate=False) + "# An edit.\n"
+def test_older_caddyfile_gets_the_filter_and_the_import_and_keeps_its_edits() -> None:
+    new, addresses = FILES["Caddyfile"] + "# An edit.\n", FILES[WEB_PROCESSES]
+    old = re.sub(r"(?s)\t# Caddy logs.*?\n\t}\n", "", new, count=1)
+    old = old.replace(f"\timport {WEB_PROCESSES}\n", "")
+    old = old.replace("(web) {\n", "(web) {\n\tto 127.0.0.1:7500\n")
 
-    assert logs_credentials(without_filter(new))
-    assert with_log_filter(without_filter(new)) == with_log_filter(new) == new
+    assert logs_credentials(old)
+    assert upgraded_caddyfile(old, addresses) == upgraded_caddyfile(new, addresses) == new
+
+
+@pytest.mark.parametrize(
+    "snippet",
+    [
+        "\tto 127.0.0.1:7500\n#\tlb_policy ip_hash\n\tlb_policy cookie\n",
+        "#\tto 127.0.0.1:7500\n\tto 127.0.0.1:8080\n\tlb_policy ip_hash\n",
+    ],
+)
+def test_older_caddyfile_stays_if_one_of_those_lines_is_commented_out(snippet: str) -> None:
+    edited = f"(web) {{\n{snippet}}}\n"
+
+    assert upgraded_caddyfile(edited, FILES[WEB_PROCESSES]) == edited
 
 
 def test_doctor_fails_only_for_the_exchanges_own_caddy_without_the_filter(tmp_path: Path) -> None:
@@ -81,5 +94,5 @@ def test_doctor_fails_only_for_the_exchanges_own_caddy_without_the_filter(tmp_pa
         return [finding.status for finding in check_proxy(tmp_path, tmp_path / "Caddyfile")]
 
     assert statuses("play.example {\n  reverse_proxy 127.0.0.1:7500\n}\n") == ["error"]
-    assert statuses(proxy_settings("https://trade.example", WEB, has_certificate=False)) == ["ok"]
+    assert statuses(FILES["Caddyfile"]) == ["ok"]
     assert statuses("blog.example {\n  reverse_proxy 127.0.0.1:8080\n}\n") == []

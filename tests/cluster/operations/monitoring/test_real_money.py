@@ -51,6 +51,7 @@ def test_exchange_on_several_machines_is_checked_like_a_launch_with_its_limits_i
 
     monkeypatch.setattr(Deployment, "is_spread", True)
     file = older.data / "exchange.toml"
+    file.unlink()  # That of `up` describes one machine.
     assert "without a public file" in errors()
 
     together = 'resolvers = ["192.0.2.4", "192.0.2.4", "192.0.2.4"]\n[vault]'

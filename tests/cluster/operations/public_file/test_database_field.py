@@ -1,12 +1,10 @@
 """`database` names one server, two, or an existing database, and each machine gets its part."""
 
-from pathlib import Path
-
 import pytest
 
-from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets
-from quorumbook.cluster.operations.launch.settings import Local, needs_of, write_folders
-from quorumbook.cluster.operations.machines.database_roles import LOGINS, new_passwords
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.settings import needs_of
+from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.operations.public_file.exchange_file import (
     ExchangeFile,
     exchange_text,
@@ -76,35 +74,26 @@ def test_check_names_what_would_stop_with_the_primary() -> None:
     assert "hosts.database" not in dict(warnings_of(file_with(f'{PAIR}\nprometheus = "{WEB}"')))
 
 
-def written(value: str, folder: Path) -> tuple[Proposal, Path]:
-    proposal = Proposal("", "", text_with(value), {}, b"", b"", "/backups", "")
-    write_folders(folder, Agreement(proposal), Secrets(new_passwords(LOGINS)), Local())
-    return proposal, folder / "exchange/machines"
+def planned(value: str) -> dict[str, Needs]:
+    return needs_of(Proposal("", "", text_with(value), {}, b"", b"", "/backups", ""))
 
 
-@pytest.mark.integration
-def test_standby_can_record_and_dump_and_is_tuned_like_the_primary(tmp_path: Path) -> None:
-    proposal, machines = written(PAIR, tmp_path)
-    needs = needs_of(proposal, tmp_path)
+def test_standby_can_record_and_dump_like_the_primary() -> None:
+    needs = planned(PAIR)
     assert {host for host in needs if "standby" in needs[host].passwords} == {FIRST, SECOND}
-    assert [key.name for host in (FIRST, SECOND) for key in needs[host].keys] == [
-        "history",
-        "history-2",
-    ]
-    for name in ("env/backup.env", "postgresql/quorumbook.conf", "env/recorder.env"):
-        first, second = ((machines / host / name).read_text() for host in (FIRST, SECOND))
+    keys = [key.name for host in (FIRST, SECOND) for key in needs[host].keys]
+    assert keys == ["history", "history-2"]
+    for name in ("backup.env", "recorder.env"):
+        first, second = (str(needs[host].settings[name]) for host in (FIRST, SECOND))
         assert first.replace(FIRST, SECOND) == second.replace(FIRST, SECOND)
     both = f"@{FIRST}:5432,{SECOND}:5432/quorumbook?target_session_attrs=read-write"
-    assert both in (machines / WEB / "data/web-1/web.toml").read_text()
+    assert both in needs[WEB].settings["web-1/web.toml"]["database"].address({})
 
 
-@pytest.mark.integration
-def test_existing_database_is_set_up_by_the_recorders_machine(tmp_path: Path) -> None:
-    proposal, machines = written(f'{URL}\nrecorder = "{FIRST}"', tmp_path)
-    needs = needs_of(proposal, tmp_path)
+def test_existing_database_is_set_up_by_the_recorders_machine() -> None:
+    needs = planned(f'{URL}\nrecorder = "{FIRST}"')
     assert [host for host in needs if needs[host].has_database] == [FIRST]
-    assert set(needs) == set(proposal.file.hosts.all)
-    assert not list(machines.glob("*/postgresql"))
-    address = (machines / FIRST / "data/history/address").read_text()
+    assert not any(server.runs("postgresql") for server in needs.values())
+    address = needs[FIRST].settings["recorder.env"]["QUORUMBOOK_HISTORY"].address({})
     assert address.startswith("postgresql://quorumbook_recorder:")
     assert "@db.example:6432,[2001:db8::1]/exchange?sslmode=require&target_session" in address

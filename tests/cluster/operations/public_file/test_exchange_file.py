@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.operations.machines.placement import Vault
-from quorumbook.cluster.operations.machines.program_settings import settler_settings
+from quorumbook.cluster.operations.launch.messages import Proposal
+from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.public_file import exchange_file
 from quorumbook.cluster.operations.public_file.exchange_file import (
     exchange_text,
@@ -23,7 +23,6 @@ def test_defaults_are_safe() -> None:
     assert found.encrypt_backups
     assert found.hosts.recorder == found.hosts.proxy == "192.0.2.4"
     assert found.limits["challenge_seconds"] == 3_600
-    assert found.description("https://chain.example", GUARDIAN).signed_commands
 
 
 def test_written_file_reads_the_same() -> None:
@@ -34,9 +33,9 @@ def test_written_file_reads_the_same() -> None:
 def test_deposits_are_fast_only_by_choice() -> None:
     assert parse_exchange(f'{EXAMPLE}deposits = "final"', "x") == parse_exchange(EXAMPLE, "x")
     assert 'deposits = "fast"' in exchange_text(parse_exchange(f'{EXAMPLE}deposits = "Fast"', "x"))
-    for is_fast in (False, True):
-        text = settler_settings(1, 7_413, Vault(GUARDIAN, 42_161, ("https://a.example",), is_fast))
-        assert ('deposits = "fast"' in text) == is_fast
+    for line in ("", 'deposits = "fast"'):
+        needs, *_ = needs_of(Proposal("", "", EXAMPLE + line, {}, b"", b"", "", "")).values()
+        assert ("deposits" in needs.settings["settler-1/settler.toml"]["chain"]) == bool(line)
 
 
 def test_chains_are_those_of_the_deployment() -> None:

@@ -88,7 +88,7 @@ def test_resolvers_may_not_run_beside_signers(tmp_path: Path) -> None:
 
 
 def test_guides_file_has_no_warning_and_shows_permanent_amounts(tmp_path: Path) -> None:
-    page = (ROOT / "docs/exchange/real-money-launch.md").read_text()
+    page = (ROOT / "docs/start/real-money-launch.md").read_text()
     result = check(tmp_path, without_placeholders(re.findall(r"(?s)```toml\n(.*?)```", page)[0]))
     assert result.exit_code == 0, result.output
     assert "warning:" not in result.output

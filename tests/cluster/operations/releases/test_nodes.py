@@ -1,5 +1,6 @@
 """A node's machine among real nodes: its turn, revoked operators, and an old node that ends."""
 
+import shutil
 import threading
 import time
 from collections.abc import Iterator
@@ -102,15 +103,18 @@ def test_turns_of_machines_are_far_apart(tmp_path: Path) -> None:
 def test_ok_to_stop_refuses_another_machines_node(tmp_path: Path) -> None:
     terminal = Terminal(tmp_path / "exchange")
     hosts = (f"--host=127.0.0.{number}" for number in (11, 12, 13))
-    places = ("--web=127.0.0.4", "--url=https://trade.example", f"--base-port={free_base_port()}")
-    terminal("create", *hosts, *places, "--backups=none")
+    terminal("create", *hosts, f"--base-port={free_base_port()}")
+    shutil.copytree(terminal.data / "node-2", tmp_path / "second/node-2")
+    for name in ("cluster.key", "journal"):  # The operator keeps only what describes the nodes.
+        for number in (1, 2, 3):
+            (terminal.data / f"node-{number}" / name).rename(tmp_path / f"{name}-{number}")
 
     def refusal(data: Path, *number: str) -> str:
         result = terminal.invoke(["node", "ok-to-stop", *number, "--timeout=1", f"--data={data}"])
         assert result.exit_code == 1
         return " ".join(result.output.split())
 
-    second = terminal.data / "machines/127.0.0.12/data"
+    second = tmp_path / "second"
     assert "node 1 is on 127.0.0.11, and this machine has node 2" in refusal(second, "1")
     assert "do not stop node 2: no node leads" in refusal(second)
     assert "do not stop node 1: no node leads" in refusal(terminal.data, "1")

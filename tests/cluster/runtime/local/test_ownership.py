@@ -265,7 +265,7 @@ def test_root_follows_the_runbook_for_a_lost_folder_and_the_node_runs_as_its_own
 ) -> None:
     python = python_for_service(data.parent / "python")
     shutil.rmtree(data / "node-2")
-    page = (ROOT / "docs/on-call/node-recovery.md").read_text()
+    page = (ROOT / "docs/on-call/nodes.md").read_text()
     steps = page.partition("**A lost disk or folder.**")[2].split("```")[1]
     command = f'quorumbook() {{ {python} -m quorumbook.cluster "$@" --data {data}; }}'
     script = command + steps.replace(".quorumbook", str(data))

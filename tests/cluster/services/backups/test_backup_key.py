@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.operations.deploy.backups import choose_store
+from quorumbook.cluster.operations.deploy.backups import create_first_key
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.services.backups.backup_key import key_in, parse_key, read_key
 from quorumbook.node.audit.archive import verify_backup
@@ -47,15 +47,15 @@ def test_key_that_cannot_be_read_is_not_taken_for_none(data: Path, tmp_path: Pat
     assert "1234secret" not in text
 
 
-def test_up_creates_a_key_only_for_a_cluster_without_backups(data: Path, tmp_path: Path) -> None:
+def test_up_creates_a_key_only_for_a_cluster_without_backups(data: Path) -> None:
     (data / "node-1" / "backup").mkdir()
-    choose_store(data, str(tmp_path / "unsigned"))
+    create_first_key(data)
     assert key_in(data) is None
 
     (data / "node-1" / "backup").rmdir()
-    choose_store(data, str(tmp_path / "first"))
+    create_first_key(data)
     key = key_in(data)
-    choose_store(data, str(tmp_path / "second"))
+    create_first_key(data)
     assert key_in(data) == key is not None
 
 

@@ -23,7 +23,6 @@ from tests.support.backups import (
     halted_digests_at,
 )
 from tests.support.node.data_directories import GENESIS
-from tests.support.terminal import Terminal
 
 pytestmark = pytest.mark.integration
 
@@ -196,10 +195,11 @@ def test_folder_above_the_copy_with_the_secrets_is_refused(source: Path, tmp_pat
 def test_machines_that_were_created_without_the_old_secrets_are_refused(
     source: Path, tmp_path: Path
 ) -> None:
-    options = "--host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3 --url trade.example --web 10.0.0.4"
     safe = tmp_path / "safe"
-    for name, more in (("safe", []), ("wrong", []), ("right", ["--secrets", str(safe)])):
-        Terminal(tmp_path / name)("create", *options.split(), "--backups=none", *more)
+    keys = {"safe/web": "ab", "wrong/machines/a/data/web": "cd", "right/machines/a/data/web": "ab"}
+    for folder, key in keys.items():  # As `create --url` of 0.8.0 writes them.
+        (tmp_path / folder).mkdir(parents=True)
+        (tmp_path / folder / "server.key").write_text(key * 32)
     point = ("--latest", "--secrets", safe)
 
     assert "new server.key" in backup_command("restore", source, tmp_path / "wrong", *point, code=1)

@@ -62,7 +62,7 @@ def test_history_lists_are_paginated_and_filtered(run: Run) -> None:
 
 def test_history_tables_show_shares_usdc_and_order_status(run: Run) -> None:
     row = run("orders", "1").splitlines()[-1].split()
-    assert row[4:10] == ["yes", "-", "100.00", "0.00", "filled", "-"]
+    assert row[4:10] == ["yes", "0.4000", "100.00", "0.00", "filled", "-"]
     assert "sell yes  0.7000   50.00" in run("fills", "1")
     assert "open interest" in run("markets")
 

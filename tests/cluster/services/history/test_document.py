@@ -14,8 +14,8 @@ from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import Exchange
 from tests.support.paths import ROOT
 
-DOCUMENT = (ROOT / "docs" / "traders" / "history.md").read_text()
-METRICS = (ROOT / "docs" / "reference" / "metrics.md").read_text()
+DOCUMENT = (ROOT / "docs" / "traders" / "python.md").read_text().split("\n## Read the history")[1]
+METRICS = (ROOT / "docs" / "reference" / "metrics-programs.md").read_text()
 
 
 def test_history_docs_example_prints_fills_and_profit(

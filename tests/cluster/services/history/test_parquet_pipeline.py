@@ -137,7 +137,7 @@ def test_period_is_exported_only_when_every_feed_has_it(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_documented_queries_run_in_duckdb_and_clickhouse(tmp_path: Path) -> None:
     _follow(_recorded(tmp_path, taker_fee_bps=100), tmp_path / "fills", Position("fills"))
-    page = (ROOT / "docs/exchange/history.md").read_text().partition("## A Parquet pipeline")[2]
+    page = (ROOT / "docs/operate/exports.md").read_text().partition("## A Parquet pipeline")[2]
     engines = Environment(tmp_path / "engines", ["duckdb==2.0.1", "chdb==4.4.0"])
     programs = (
         "import duckdb, sys\nfor row in duckdb.sql(sys.argv[1]).fetchall(): print(*row, sep=',')",

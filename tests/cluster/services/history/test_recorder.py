@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager, closing, suppress
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.client.history.database import open_database
+from quorumbook.client.history.database import DatabaseUnavailableError, open_database
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import addresses_of
@@ -21,6 +21,7 @@ from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.event_routes import event_count
 from tests.cluster.services.history.test_writer import recorded_holdings, with_money
+from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.history.venue_log import feeds_of, holdings_of
 from tests.support.node.gateway_node import (
     least_lots,
@@ -74,7 +75,7 @@ async def recorded(node: SingleNode, recorder: Recorder) -> None:
         await asyncio.sleep(0.01)
 
 
-def check(node: SingleNode, address: Path) -> None:
+def check(node: SingleNode, address: str | Path) -> None:
     """Compare the database with the engine: balances, shares, and the number of events."""
     database = open_database(address)
     assert recorded_holdings(database) == with_money(holdings_of(node.venue))
@@ -171,3 +172,41 @@ async def test_recorder_catches_up_on_a_large_backlog_without_reconnecting(
             await recorded(node, recorder)
             assert recorder.progress.failures == {"database": 0, "exchange": 0}
         check(node, file)
+
+
+def test_recorder_behind_a_pooler_survives_a_crash_of_the_database_during_a_backlog(
+    postgresql: PostgresqlServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The crash comes while one transaction waits for a lock, and later events are decoded."""
+    monkeypatch.setattr(following, "WRITE_BYTES", 5_000)
+    direct = postgresql.create_database("backlog")
+
+    def crash_once_a_write_waits() -> None:
+        waiting = "SELECT 1 FROM pg_locks WHERE NOT granted"
+        with (
+            closing(open_database(direct)) as database,
+            suppress(DatabaseUnavailableError),
+            database.transaction() as transaction,
+        ):
+            transaction.lock("history")
+            while not transaction.row(waiting):
+                transaction.execute("SELECT pg_sleep(0.02)")
+            postgresql.kill()
+        postgresql.start()
+
+    @with_single_node(limits=BRISK)
+    async def record(node: SingleNode) -> None:
+        await set_up_market(node)
+        await trade(node, 200, taken=10)
+        with postgresql.pooled("backlog") as address:
+            async with recording(recorder_of(node.port, address)) as recorder:
+                while recorder.progress.transactions == 0:
+                    await asyncio.sleep(0.01)
+                await asyncio.gather(
+                    asyncio.to_thread(crash_once_a_write_waits), trade(node, 100, taken=10)
+                )
+                await recorded(node, recorder)
+                assert recorder.progress.failures["database"] > 0
+        check(node, direct)
+
+    record()

@@ -11,6 +11,7 @@ import psycopg
 import pytest
 
 from quorumbook.client.history.database import DatabaseError, Row, open_database
+from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.operations.deploy.programs import BACKUP, PROGRAMS
@@ -18,11 +19,14 @@ from quorumbook.cluster.operations.launch.databases import existing
 from quorumbook.cluster.operations.machines.database_roles import (
     GROUP,
     OWNERS,
+    PEOPLE,
     ROLES,
     address_of,
     new_passwords,
+    renew_login,
     role_name,
 )
+from quorumbook.cluster.operations.machines.own_keys import verifier_of
 from quorumbook.cluster.operations.machines.server_settings import database_setup
 from quorumbook.cluster.runtime.catalogue import (
     moderation_tables,
@@ -50,6 +54,10 @@ from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.cluster.services.rewards import dues
 from quorumbook.cluster.services.rewards.calculator import Calculator
 from quorumbook.cluster.services.web.leader_names import note_change
+from quorumbook.cluster.services.web.support.report import read_report
+from quorumbook.cluster.services.webhooks.collecting import collect
+from quorumbook.cluster.services.webhooks.queues import open_queues
+from quorumbook.cluster.services.webhooks.settings import Receiver, WebhookSettings
 from quorumbook.node.domain.terms import Intent
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
@@ -140,7 +148,7 @@ def site(
     tmp_path_factory: pytest.TempPathFactory,
 ) -> Iterator[Site]:
     yield Site(postgresql, tmp_path_factory.mktemp("roles"), request.param)
-    roles = ", ".join([*map(role_name, ROLES), GROUP, "quorumbook"])
+    roles = ", ".join([*map(role_name, (*ROLES, *PEOPLE)), GROUP, "quorumbook"])
     postgresql.sql("postgres", "DROP DATABASE quorumbook WITH (FORCE)", f"DROP ROLE {roles}")
 
 
@@ -149,7 +157,8 @@ def expected_rights(role: str, table: str) -> set[str]:
         return {"SELECT", "INSERT", "UPDATE"} if role in {"web", "recorder"} else {"SELECT"}
     if table.startswith("history_"):
         reads = (
-            role in {"web", "publisher", "granter", "payer", "operator"} or table in FOR_EVERYBODY
+            role in {"web", "publisher", "granter", "payer", "operator", "webhooks"}
+            or table in FOR_EVERYBODY
         )
         return ALL if role == "recorder" else {"SELECT"} if reads else set()
     assert table.startswith("web_")
@@ -179,6 +188,7 @@ def expected_rights(role: str, table: str) -> set[str]:
     }
     of_parlays = ("web_parlay_legs", "web_parlay_terms")
     others["maker"] = {one: {"SELECT", "INSERT", "UPDATE", "DELETE"} for one in of_parlays}
+    others["webhooks"] = {"web_catalogue": {"SELECT"}, "web_leaderboard": {"SELECT"}}
     others["granter"] = texts | {
         f"web_{name}": {"SELECT", right}
         for right, names in (
@@ -229,6 +239,53 @@ def test_granter_serves_moderators_with_its_role(site: Site) -> None:
         reward_terms.exclude(one, b"q" * 20, 1)
         webhook.note_posted(one, hook)
         assert webhook.read_webhook(one) == hook
+
+
+@pytest.mark.slow
+def test_operator_gives_staff_a_login_that_writes_only_the_catalogue(site: Site) -> None:
+    with closing(open_database(site.of["operator"])) as operator:
+        renew_login(operator, "staff", verifier_of("ab" * 24))
+    address = address_of(site.operator, "staff", "ab" * 24)
+    with closing(CatalogueAccess(address)) as catalogue, catalogue.writing() as transaction:
+        write_entry(transaction, Kind.EVENT, 999, {"title": "Cup"}, None)
+    query(site.operator, "DELETE FROM web_catalogue WHERE number = 999")  # Tests share the site.
+    rows = query(
+        address,
+        f"SELECT relname, array(SELECT one FROM unnest(ARRAY{sorted(ALL)}) one "  # noqa: S608
+        "WHERE has_table_privilege(oid, one)) FROM pg_class "
+        "WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p')",
+    )
+    rights = {table: set(found) for table, found in rows if found and table not in FOR_EVERYBODY}
+    assert rights == {
+        "schema_versions": {"SELECT"},
+        "web_catalogue": {"SELECT", "INSERT", "UPDATE"},
+        "web_pictures": {"SELECT", "INSERT"},
+        "web_changes": {"INSERT"},
+    }
+
+
+@pytest.mark.slow
+def test_support_and_the_sender_of_webhooks_read_what_they_need(site: Site, tmp_path: Path) -> None:
+    with closing(open_database(site.of["operator"])) as operator:
+        renew_login(operator, "reader", verifier_of("cd" * 24))
+    address = address_of(site.operator, "reader", "cd" * 24)
+    with closing(open_database(address)) as reader, reader.transaction() as transaction:
+        report = read_report(transaction, 0, FOREVER_NS, b"", 10)
+        assert (report.notes, len(report.markets)) == ([], 1)
+        assert transaction.may_read("web_reward_days")
+    for statement in ("TABLE web_keys", "TABLE web_webhook", "DELETE FROM web_catalogue"):
+        with pytest.raises(psycopg.errors.InsufficientPrivilege):
+            query(address, statement)
+
+    settings = WebhookSettings({"all": Receiver("http://localhost")})
+    with closing(open_queues(tmp_path, 0)) as queues:
+        with (
+            closing(open_database(site.of["publisher"])) as other,
+            pytest.raises(DatabaseError, match="cannot read web_catalogue"),
+        ):
+            collect(other, queues, settings)
+        with closing(open_database(site.of["webhooks"])) as own:
+            assert collect(own, queues, settings)
 
 
 @pytest.mark.slow
@@ -305,9 +362,8 @@ def test_tables_that_the_operator_creates_or_rewinds_stay_usable(site: Site) -> 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("script", ["install.sh", "postgresql.sh"])
-def test_rule_of_pg_hba_admits_each_role_with_its_password(script: str, tmp_path: Path) -> None:
-    text = (ROOT / "config" / "deployment" / script).read_text()
+def test_rule_of_pg_hba_admits_each_role_with_its_password(tmp_path: Path) -> None:
+    text = (ROOT / "config" / "deployment" / "install.sh").read_text()
     (users,) = re.findall(r"'host(?:ssl)? quorumbook (\S+) all scram-sha-256'", text)
     server, passwords = PostgresqlServer(), new_passwords()
     (tmp_path / "setup.sql").write_text(database_setup("secret", passwords))
@@ -403,6 +459,10 @@ def test_upgrade_adds_the_rights_for_scores_and_prices_and_keeps_the_passwords(
         (script,) = (tmp_path / "rights").iterdir()
         site.server.script("quorumbook", script)
     else:
+        dropped = role_name("reader")  # As in the database of an earlier release.
+        superuser = site.server.address("quorumbook", site.server.superuser)
+        query(superuser, f"DROP OWNED BY {dropped}; DROP ROLE {dropped}")
+        before = passwords() | {(dropped, None)}
         existing.bring_up_to_date(site.operator)
 
     publish()

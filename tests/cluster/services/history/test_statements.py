@@ -1,6 +1,6 @@
 """The recorder's work for one user or market does not grow with the others."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
 from typing import Any
 
@@ -53,13 +53,18 @@ def note_queries(database: Database, monkeypatch: pytest.MonkeyPatch) -> list[st
     """Return a list that gets each query from now on."""
     with database.transaction(read_only=True) as transaction:
         kind = type(transaction)
-    queries, ask = [], kind.rows
+    queries = []
 
-    def rows(self: Any, statement: str, parameters: Sequence[object] = ()) -> Any:
-        queries.append(statement)
-        return ask(self, statement, parameters)
+    def noting(ask: Callable[..., Any]) -> Callable[..., Any]:
+        def noted(self: Any, statement: str, parameters: Sequence[object] = ()) -> Any:
+            queries.append(statement)
+            return ask(self, statement, parameters)
 
-    monkeypatch.setattr(kind, "rows", rows)
+        return noted
+
+    monkeypatch.setattr(kind, "rows", noting(kind.rows))
+    if "rows_for_each" in vars(kind):  # The inherited one calls `rows`.
+        monkeypatch.setattr(kind, "rows_for_each", noting(kind.rows_for_each))
     return queries
 
 

@@ -1,13 +1,16 @@
 """The recorded history equals the engine's state."""
 
+from contextlib import closing
+from pathlib import Path
 from random import Random
 
 import pytest
 
 from quorumbook.client.history import History
-from quorumbook.client.history.database import Database, open_database
+from quorumbook.client.history.database import Database, DatabaseError, open_database
+from quorumbook.client.history.event_log import frames_after
 from quorumbook.cluster.services.history import writer as history_writer
-from quorumbook.cluster.services.history.writer import HistoryWriter
+from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter, OtherRecorderError
 from tests.support.commands import basic as c
 from tests.support.flows.strategies import Step
 from tests.support.history.venue_log import Holdings, VenueLog, feeds_of, holdings_of
@@ -63,6 +66,86 @@ def test_recorded_holdings_match_the_engine(
                 writer = HistoryWriter(database)
     assert checks > 20
     database.close()
+
+
+def parts_of(log: VenueLog, entries: int) -> list[tuple[dict[int, bytes], dict[int, int]]]:
+    """Return the arguments of the writes that record a log, so many entries at a time."""
+    events = [(index, frames) for index, frames, _ in log.replay()]
+    parts = [events[at : at + entries] for at in range(0, len(events), entries)]
+    return [
+        (feeds_of(b"".join(frames for _, frames in part)), dict.fromkeys(FEEDS, part[-1][0]))
+        for part in parts
+    ]
+
+
+def contents(database: Database) -> dict[object, object]:
+    """Return the events, and the rows of the tables that are made of them."""
+    tables = (
+        *("streams", "accounts", "markets", "market_states", "trades", "candles", "orders"),
+        *("entries", "balances", "positions", "market_days", "account_days", "user_days"),
+        *("last_fills", "cash_days", "counterparties", "pair_markets", "order_blocks"),
+    )
+    with database.transaction(read_only=True) as transaction:
+        return {
+            **{name: sorted(transaction.rows(f"SELECT * FROM history_{name}")) for name in tables},  # noqa: S608
+            **{feed: b"".join(frames_after(transaction, feed, 0)) for feed in FEEDS},
+        }
+
+
+def written_at_once(log: VenueLog, folder: Path) -> dict[object, object]:
+    """Return the contents of a history that has got a whole log in one transaction."""
+    with closing(open_database(folder / "at-once.db")) as database:
+        HistoryWriter(database).write(*parts_of(log, len(log.groups))[0])
+        return contents(database)
+
+
+@pytest.mark.parametrize("known_most", [1_000, 5])
+def test_decoding_during_a_write_gives_the_same_tables(
+    address: str, tmp_path: Path, known_most: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With a small cache, decoding needs rows that the transaction before it is still writing."""
+    log = VenueLog(3, 400, ENDING)
+    expected = written_at_once(log, tmp_path)
+    monkeypatch.setattr(history_writer, "KNOWN_MOST", known_most)
+    with closing(open_database(address)) as database:
+        writer = HistoryWriter(database)
+        begun = [writer.begin_write(*part) for part in parts_of(log, 15)]
+        begun[-1].result()
+        assert contents(database) == expected
+
+
+def test_nothing_is_written_after_a_failed_transaction(address: str, tmp_path: Path) -> None:
+    """The transaction fails at its last table, and a new writer fills what would be a gap."""
+    log = VenueLog(4, 300, ENDING)
+    first, second, third, *rest = parts_of(log, 60)
+    with closing(open_database(address)) as database:
+        writer = HistoryWriter(database)
+        writer.write(*first)
+        before = contents(database)
+        with database.transaction() as transaction:
+            transaction.execute("ALTER TABLE history_expiry RENAME TO away")
+        failing = writer.begin_write(*second)
+        assert isinstance(failing.exception(), DatabaseError)
+        with database.transaction() as transaction:
+            transaction.execute("ALTER TABLE away RENAME TO history_expiry")
+        with pytest.raises(DatabaseError, match="history_expiry"):
+            writer.begin_write(*third)
+        assert contents(database) == before
+        writer = HistoryWriter(database)
+        for part in (second, third, *rest):
+            writer.write(*part)
+        assert contents(database) == written_at_once(log, tmp_path)
+
+
+def test_decoded_events_are_dropped_if_another_writer_was_first(address: str) -> None:
+    first, second, *_ = parts_of(VenueLog(5, 200), 60)
+    with closing(open_database(address)) as database:
+        late = HistoryWriter(database)
+        late.write(*first)
+        HistoryWriter(database).write(*second)
+        before = contents(database)
+        assert isinstance(late.begin_write(*second).exception(), OtherRecorderError)
+        assert contents(database) == before
 
 
 def with_money(holdings: dict[int, Holdings]) -> dict[int, Holdings]:

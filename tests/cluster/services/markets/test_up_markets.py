@@ -62,18 +62,18 @@ def started(folder: Path, file: Path, *more: str) -> Iterator[Terminal]:
             stop_all(terminal.deployment)
 
 
-def example(page: str, language: str) -> str:
-    text = (ROOT / "docs" / "exchange" / page).read_text()
-    return text.split(f"```{language}\n")[1].split("```")[0]
+def example(language: str, number: int) -> str:
+    text = (ROOT / "docs/markets/markets-file.md").read_text()
+    return text.split(f"```{language}\n")[number].split("```")[0]
 
 
 def test_examples_of_the_manual_are_valid(tmp_path: Path) -> None:
     counts = []
-    for page, language in (("markets.md", "csv"), ("markets.md", "toml"), ("series.md", "toml")):
-        (tmp_path / f"m.{language}").write_text(example(page, language))
+    for language, number in (("csv", 1), ("toml", 1), ("toml", 2), ("toml", 3)):
+        (tmp_path / f"m.{language}").write_text(example(language, number))
         file = read_markets_file(tmp_path / f"m.{language}")
         counts.append((len(file.events), len(file.series), file.notes))
-    assert counts == [(2, 0, ()), (1, 0, ()), (0, 2, ())]
+    assert counts == [(2, 0, ()), (1, 0, ()), (0, 2, ()), (0, 1, ())]
 
 
 def test_bad_file_starts_nothing(tmp_path: Path) -> None:

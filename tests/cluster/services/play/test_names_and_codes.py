@@ -8,17 +8,15 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.operations.deploy.web import choose_url, prepare_web
 from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
-from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, Plan, create_deployment
 from quorumbook.cluster.runtime.venue.play_money import currency_in, mark_address, read_currency
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
 from quorumbook.cluster.services.web.fairness.shares import UNINVITED_AN_HOUR, Shares
 from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.cluster.services.web.play import Play, admit
-from quorumbook.cluster.services.web.settings import RateSettings, load_settings
+from quorumbook.cluster.services.web.settings import RateSettings
 from tests.support.terminal import Terminal
 
 
@@ -92,21 +90,6 @@ def test_up_starts_nothing_with_options_that_cannot_work(
 ) -> None:
     assert reason in Terminal(tmp_path / "new")("up", "--play", *options, code=2)
     assert not (tmp_path / "new").exists()
-
-
-def test_url_replaces_the_addresses_and_keeps_other_settings(tmp_path: Path) -> None:
-    deployment = create_deployment(tmp_path / "new", Plan(3, DEFAULT_BASE_PORT, "dev"))
-    file = prepare_web(deployment).folder / "web.toml"
-    choose_url(deployment, "https://first.example")
-    assert load_settings(file).proxies == ("127.0.0.1/32", "::1/128")
-    own = 'urls = [\n  "https://[::1]:8443",\n]  # ours\nproxies = ["10.0.0.0/8"]\nbooks = 7\n'
-    file.write_text(own + file.read_text().split("\n", 2)[2])
-
-    choose_url(deployment, "https://play.example")
-
-    settings = load_settings(file)
-    assert (settings.urls, settings.books) == (("https://play.example",), 7)
-    assert settings.proxies == ("10.0.0.0/8",)
 
 
 @pytest.mark.parametrize(

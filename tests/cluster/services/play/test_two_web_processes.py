@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.operations.deploy.web import choose_url
 from quorumbook.cluster.runtime.catalogue import season_totals
 from quorumbook.cluster.runtime.catalogue.season_boundaries import unsaved_boundaries
-from quorumbook.cluster.runtime.local.side_processes import running
+from quorumbook.cluster.runtime.local.settings_files import write_settings
+from quorumbook.cluster.runtime.local.side_processes import running, stop_side_processes
 from quorumbook.cluster.services.web.settings import WebSettings, load_settings
 from tests.released.kinds.member import new_key
 from tests.support.free_ports import free_ports
@@ -31,7 +31,9 @@ def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[PlayExchange]
     folder, (port,) = tmp_path_factory.mktemp("two"), free_ports(1)
     with play_exchange(folder, "--web-processes", "2") as made:
         made.url = f"http://127.0.0.1:{port}"
-        choose_url(made.terminal.deployment, made.url)  # Like --url, which insists on TLS.
+        by_hand = {"urls": [made.url], "proxies": ["127.0.0.1/32"]}  # --url insists on TLS.
+        write_settings(made.terminal.data / "web-1/web.toml", {}, by_hand)
+        stop_side_processes(made.terminal.data, ["web-1", "web-2"])
         made.terminal("up", "--detach")
         first = settings_of(made.terminal.data).own.port
         with balancing_proxy(folder, port, [first, first + 1]):

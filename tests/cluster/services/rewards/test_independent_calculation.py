@@ -1,6 +1,6 @@
 """Random days, against a calculation with exact fractions that looks into the engine's books.
 
-It shares no code with the payer, and follows docs/exchange/rewards.md.
+It shares no code with the payer, and follows docs/markets/rewards.md.
 """
 
 import hashlib

@@ -182,3 +182,9 @@ def test_friend_comes_by_a_link_and_sees_earnings_on_a_phone(
         expect(panel.get_by_role("link", name="Will it snow on Friday?")).to_be_visible()
         assert "/?ref=" in panel.get_by_label("Your referral link").input_value()
         phone.check("rewards")
+
+        code = panel.get_by_label("Your referral link").input_value().partition("?")[2]
+        phone.page.goto("/events/1")
+        phone.page.get_by_role("button", name="Embed").click()
+        for label in ("A live card for your site", "A transparent overlay for your stream"):
+            assert code in phone.page.get_by_label(label).input_value()

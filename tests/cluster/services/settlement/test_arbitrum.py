@@ -7,12 +7,11 @@ from typing import Any
 import pytest
 
 from quorumbook.cluster.cli.commands.settlement.settler import _check_binding
-from quorumbook.cluster.operations.machines.placement import Vault
-from quorumbook.cluster.operations.machines.program_settings import settler_settings
 from quorumbook.cluster.runtime.chain.executing import execute
 from quorumbook.cluster.runtime.chain.node_errors import TooLargeError
 from quorumbook.cluster.runtime.chain.sender import Transaction
 from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.local.settings_files import write_values
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import trade
 from quorumbook.cluster.services.settlement.procedures import chain_findings
@@ -110,11 +109,13 @@ def test_bind_needs_both_of_two_providers_once_the_settlers_do(site: Site, tmp_p
     dead.outage = DOWN
     file.parent.mkdir()
     with dead.running():
-        vault = Vault(urls=(dead.url, site.providers[0].url), chain_id=42161, address=site.vault)
-        file.write_text(settings := settler_settings(1, 9000, vault))
+        chain = {"urls": [dead.url, site.providers[0].url], "chain_id": 42161, "vault": site.vault}
+        values = {"node": "../node-1/node.toml", "key": "settler.key", "ledger": "ledger"}
+        values |= {"signer": "file:signer.key", "sender": "file:gas.key"}
+        write_values(file, values | {"chain": chain | {"agree": True}})
         with pytest.raises(DeploymentError, match="two providers must agree"):
             _check_binding(tmp_path, None, 42161, site.vault, site.guardian.address)
-        file.write_text(settings.replace("agree = true", ""))
+        write_values(file, values | {"chain": chain})
         _check_binding(tmp_path, None, 42161, site.vault, site.guardian.address)
 
 

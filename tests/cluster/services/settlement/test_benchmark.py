@@ -1,7 +1,7 @@
 """The settlement benchmark still runs, and its documented costs are still true."""
 
 from tests.benchmarks.crowds import PING_PONG
-from tests.benchmarks.settlement import cost_in_version_2, figures_of
+from tests.benchmarks.old_vault import cost_in_version_2, figures_of
 from tests.benchmarks.settler_pace import Pace
 
 

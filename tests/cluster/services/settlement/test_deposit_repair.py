@@ -79,7 +79,7 @@ def _trade_beside_a_liar(exchange: FastExchange) -> None:
 
 
 def _check_point_of_launch(exchange: FastExchange, index: int) -> None:
-    """`launch --to-index` reaches the same entry, and none that is not confirmed."""
+    """`restore --to-index` reaches the same entry, and none that is not confirmed."""
     data = exchange.terminal.data
     store = open_backups(exchange.store, (data / "backup.key").read_text().strip(), {})
     place = (store, (data / "replicas.txt").read_bytes(), data, Person({}, print, str, data))

@@ -91,7 +91,7 @@ def _withdraw(exchange: Exchange, wallet: Wallet) -> None:
         SECONDS,
         every=1,
     )
-    chain.skip_delay(exchange.site.addresses[6])
+    chain.skip_delay(exchange.site.vault, exchange.site.addresses[6])
     wait_until(
         lambda: chain.usdc.functions.balanceOf(wallet.address).call() == 30 * USDC, SECONDS, every=1
     )

@@ -81,7 +81,7 @@ def test_settlement_docs_list_every_settler_metric_with_its_labels() -> None:
         for sample in family.samples
         if sample.name.startswith(PREFIX)
     }
-    page = (ROOT / "docs" / "reference" / "metrics.md").read_text()
+    page = (ROOT / "docs" / "reference" / "metrics-programs.md").read_text()
     listed = re.findall(rf"^\| `({PREFIX}\w+)` \| \w+(?: \(([\w, ]+)\))? \|", page, re.MULTILINE)
 
     assert sorted(listed) == sorted(exported)

@@ -15,5 +15,6 @@ def test_settler_of_a_node_that_a_restored_cluster_lacks_gets_the_free_node(tmp_
         file.write_text(line.format(node))
 
     assert follow_nodes(deployment) == ["settler-2 reads from node 2 now"]
-    assert [file.read_text() for file in files] == [line.format(node) for node in (1, 2, 3)]
+    for node, file in enumerate(files, 1):
+        assert file.read_text().endswith(line.format(node))
     assert follow_nodes(deployment) == []

@@ -110,7 +110,7 @@ def test_runbook_of_version_2_recovers_the_funds_while_the_thief_keeps_proposing
     thiefs_wallet("exit")
     responders = Responders(development, tmp_path)
 
-    for line in [runbook()[0], *runbook("docs/exchange/old-vaults.md", "## Stolen keys")]:
+    for line in [runbook()[0], *runbook("docs/operate/old-vaults.md", "## Stolen keys")]:
         thief.propose_keys()
         if "rotate finish" in line:
             announced = tmp_path / "announced-keys.txt"

@@ -79,6 +79,9 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
         "/v1/quotes": user("POST", "/v1/quotes", {"orders": [leg]}),
         "/v1/orders": user("POST", "/v1/orders", buy),
         "/v1/orders/batch": user("POST", "/v1/orders/batch", {"orders": [buy]}),
+        "/v1/orders/joined": user(
+            "POST", "/v1/orders/joined", {"orders": [{"idempotency_key": "a", "order": buy}]}
+        ),
         "/v1/orders/{order_id:int}": user("PATCH", f"/v1/orders/{resting}", {"shares": "11"}),
         "/v1/markets/{market:int}/split": user(
             "POST", f"/v1/markets/{market}/split", {"shares": "1"}
@@ -105,9 +108,10 @@ def test_every_writing_route_refuses_a_blocked_wallet_or_opens_no_position(
         if not one.path.startswith("/v1/moderation/")  # They refuse everybody with real money.
     }
     assert writes - ALWAYS_ALLOWED == set(answers)
+    of_several = {"/v1/orders/batch", "/v1/orders/joined", "/polymarket/orders"}
     for path, answer in answers.items():
         assert b"not available for this wallet" in answer.content, path
-        assert answer.status == (200 if path in {"/v1/orders/batch", "/polymarket/orders"} else 403)
+        assert answer.status == (200 if path in of_several else 403)
     for sender, to in ((user, "0x" + "12" * 20), (admitted(web, venue.wallet()), owner.hex())):
         transfer = {"amount": "5", "to": "0x" + to.removeprefix("0x")}
         assert sender("POST", "/v1/relays/prepare", transfer).json["code"] == "relay_blocked"

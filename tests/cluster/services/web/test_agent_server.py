@@ -113,6 +113,9 @@ def test_agent_trades_over_stdio_and_its_owner_sees_the_result(venue: Venue, age
             while len((await tools("list_fills"))["fills"]) < 2:
                 await asyncio.sleep(0.1)
             assert (await tools("get_candles", market=agent.market))["candles"][-1][4] == "0.4"
+            assert (await tools("get_profit", since="2020-01-01"))["realized_usdc"] == "-2"
+            assert (await tools("list_fills", until="2020-01-01T00:00:00Z"))["fills"] == []
+            assert "Write `since` like" in await tools.error("get_profit", since="yesterday")
 
     asyncio.run(converse())
     (shown,) = venue.terminal("agent", "report", "alice", agent.name)["agents"]

@@ -261,13 +261,13 @@ def test_first_order_in_the_web_docs_is_accepted(venue: Venue) -> None:
 def test_catalogue_serves_event_texts_slug_and_picture(venue: Venue) -> None:
     picture = venue.terminal.data / "rain.png"
     picture.write_bytes(b"\x89PNG\r\n\x1a\n<svg onload=alert(1)>")
-    words = ("--slug", "weather", "--category", "Weather", "--rules", "<b>Rain</b> counts")
+    words = ("--slug", "weather", "--category", "Weather", "--description", "<b>Rain</b> counts")
     described = ("web", "describe", "event", str(venue.event))
     venue.terminal(*described, *words, "--picture", str(picture))
     reader = venue.reader
     wait_until(lambda: reader("GET", "/v1/events/weather").status == 200)
     event = reader("GET", "/v1/events?category=weather&search=RAIN").json["data"][0]
-    assert (event["id"], event["rules"]) == (venue.event, "<b>Rain</b> counts")
+    assert (event["id"], event["description"]) == (venue.event, "<b>Rain</b> counts")
     shown = reader("GET", event["picture"])
     assert (shown.headers["content-type"], shown.content) == ("image/png", picture.read_bytes())
     picture.write_bytes(b"<svg onload=alert(1)>")

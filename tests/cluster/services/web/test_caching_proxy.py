@@ -128,7 +128,7 @@ def test_visitors_behind_a_cdn_and_caddy_have_limits_of_their_own(
     cdn, (port,) = "127.0.0.2", free_ports(1)
     limits: dict[str, Any] = {"rates.reads": 0.001, "rates.burst_seconds": 1_000}
     web = OtherWeb(venue.terminal.data, tmp_path, proxies=["127.0.0.1/32", f"{cdn}/32"], **limits)
-    manual = (ROOT / "docs/exchange/web-process.md").read_text()
+    manual = (ROOT / "docs/operate/site.md").read_text()
     (recipe,) = re.findall(r"```caddyfile\n(reverse_proxy .*?)```", manual, re.DOTALL)
     recipe = recipe.replace("127.0.0.1:7500", web.url).replace("203.0.113.0/24", f"{cdn}/32")
     (tmp_path / "Caddyfile").write_text(

@@ -9,8 +9,8 @@ import pytest
 from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.cluster.services.web.stream.connection import CHANNELS_MAX
 from quorumbook.cluster.services.web.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
-from tests.benchmarks.web_capacity import ACCOUNTS, BOOKS, measure
 from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.many_subscribers import ACCOUNTS, BOOKS, serve_all
 from tests.cluster.services.web.test_api import another_process
 from tests.cluster.services.web.test_idempotency import through
 from tests.cluster.services.web.test_streams import order, stream
@@ -106,4 +106,4 @@ def test_every_subscriber_gets_updates_before_and_after_a_failover(
     accounts: int, books: int
 ) -> None:
     """There are more subscriptions than one connection to a node can hold."""
-    assert measure(accounts, books)["accounts"] == accounts
+    assert serve_all(accounts, books) == accounts

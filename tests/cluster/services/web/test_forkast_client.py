@@ -16,7 +16,7 @@ from tests.support.web.public_clients.environment import (
 
 PACKAGES = ("forkast-py-client==0.3.0",)
 PROGRAM = ROOT / "tests/support/web/public_clients" / "forkast_program.py"
-PAGE = ROOT / "docs" / "traders" / "forkast.md"
+PAGE = ROOT / "docs" / "traders" / "public-clients.md"
 pytestmark = [pytest.mark.soak, needs_clients]
 
 
@@ -76,7 +76,8 @@ def test_forkast_client_logs_in_trades_and_cancels(
 def test_first_order_in_the_forkast_docs_is_accepted(
     venue: Venue, client: Environment, key_of: Callable[[str], str], tmp_path: Path
 ) -> None:
-    block = PAGE.read_text().partition("```python\n")[2].partition("```")[0]
+    section = PAGE.read_text().split("\n## Forkast\n")[1]
+    block = section.partition("```python\n")[2].partition("```")[0]
     key_of("alice")
     (tmp_path / ".quorumbook").symlink_to(venue.terminal.data)
     output = client.run(block.replace("http://127.0.0.1:7500", venue.url), folder=tmp_path)

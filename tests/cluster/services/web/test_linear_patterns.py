@@ -24,7 +24,6 @@ EXPOSED = (
 """The code that requests reach. Other programs read what operators write or choose as a source."""
 OF_OPERATORS = {
     "cluster/services/web/admission/block_list.py",
-    "cluster/services/web/node_addresses.py",
     "cluster/services/web/site/settings.py",
     "cluster/services/web/routes/operator_findings.py",
 }

@@ -29,7 +29,9 @@ def header(sequence: int) -> Header:
 
 
 def fill(sequence: int, lots: int, leaves: int) -> OrderFilled:
-    return OrderFilled(header(sequence), 1, 1, 1, 40, lots, leaves, sequence, 0, Intent.BUY_YES, 1)
+    return OrderFilled(
+        header(sequence), 1, 1, 1, 40, lots, leaves, sequence, 0, Intent.BUY_YES, 40, 1
+    )
 
 
 REPLACEMENT: list[Event] = [

@@ -84,4 +84,4 @@ async def test_client_of_agents_waits_and_asks_again(monkeypatch: pytest.MonkeyP
     transport = httpx2.MockTransport(lambda _: answers.pop(0))
     async with httpx2.AsyncClient(base_url="http://127.0.0.1", transport=transport) as http:
         assert await WebApi(http, None).get("/v1/events") == {"data": []}
-    assert pauses == [2.0]
+    assert sum(pauses) == 2.0  # A request also lets one round of the loop pass.

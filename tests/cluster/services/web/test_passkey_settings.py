@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.services.web.pages import PAGE_NAMES, POLICY
+from quorumbook.cluster.services.web.http.page_headers import POLICY
+from quorumbook.cluster.services.web.pages import EMBED_POLICY, PAGE_NAMES
 from quorumbook.cluster.services.web.settings import WebSettings, load_settings
 from quorumbook.config import ConfigError
 from tests.cluster.services.web.conftest import Venue
@@ -19,7 +20,7 @@ from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 
-MANUAL = (ROOT / "docs/exchange/passkeys.md").read_text()
+MANUAL = (ROOT / "docs/operate/site.md").read_text().partition("\n## Passkeys\n")[2]
 PAGE_PATHS = (
     *("/", "/events/1", "/events/gen.g", "/series/eth", "/moderate/new", "/members/2"),
     *(f"/{name}{end}" for name in PAGE_NAMES for end in ("", "/")),
@@ -88,7 +89,7 @@ def proxy(venue: Venue, tmp_path: Path) -> Iterator[Browser]:
     subprocess.run(["bash", "-c", commands], check=True, env=own)
     failing = commands.replace(f"{venue.url}/", f"{venue.url}/missing.js")
     assert subprocess.run(["bash", "-c", failing], check=False, env=own).returncode
-    (tmp_path / "Caddyfile").write_text("{\nadmin off\n}\n" + caddyfile)
+    (tmp_path / "Caddyfile").write_text(caddyfile.replace("{\n", "{\nadmin off\n", 1))
     with subprocess.Popen(["caddy", "run"], cwd=tmp_path, env=own) as caddy:
         try:
             wait_until(lambda: caddy.poll() is not None or accepts(port))
@@ -120,5 +121,9 @@ def test_proxy_serves_the_page_itself_and_no_script_of_a_web_process_can_run(
         assert page.headers["content-security-policy"] == POLICY
     for script in re.findall(r'"(/assets/[^"]+\.js)"', proxy("GET", "/").content.decode()):
         assert "javascript" in proxy("GET", script).headers["content-type"]
+    for path in ("/embed/events/1", "/overlay/series/eth"):
+        embed = proxy("GET", path)
+        assert b"/assets/embed-" in embed.content, path
+        assert embed.headers["content-security-policy"] == EMBED_POLICY
     for path in ("/v1/status", "/docs", "/unknown"):
         assert proxy("GET", path).headers["content-security-policy"].startswith("sandbox;"), path

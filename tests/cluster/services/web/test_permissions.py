@@ -183,7 +183,7 @@ def test_metrics_are_documented_and_not_served_through_a_proxy(venue: Venue) -> 
     browser("GET", "/v1/time")
     families = text_string_to_metric_families(browser("GET", "/metrics").content.decode())
     samples = [one for family in families for one in family.samples if "quorumbook" in one.name]
-    manual = (ROOT / "docs" / "exchange" / "monitoring.md").read_text()
+    manual = (ROOT / "docs" / "operate" / "monitoring.md").read_text()
 
     assert {one.name for one in samples if f"`{one.name}`" not in manual} == set()
     assert any(one.labels == {"path": "/v1/time", "status": "200"} for one in samples)

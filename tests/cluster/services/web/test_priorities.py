@@ -6,10 +6,12 @@ from collections.abc import Awaitable
 from functools import partial
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from quorumbook import Intent, NewOrder
+from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.cluster.services.web.fairness import (
     command_queue,
@@ -38,6 +40,8 @@ from quorumbook.cluster.services.web.retries import EarlierOrders
 from quorumbook.cluster.services.web.retries.recent_orders import RecentOrders
 from quorumbook.cluster.services.web.settings import RateSettings
 from quorumbook.cluster.services.web.stream import outbox
+from quorumbook.cluster.services.web.trading import acting
+from quorumbook.cluster.services.web.trading.placing import Batch
 from quorumbook.cluster.services.web.venue.exchange import STALLED_SECONDS, Exchange
 from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads
 from quorumbook.node.protocol.messages import MAX_QUERIES
@@ -226,3 +230,28 @@ async def test_exchange_is_stalled_while_its_oldest_command_has_no_reply(
             await asyncio.sleep(0)
         assert exchange.is_stalled == is_stalled
     running.cancel()
+
+
+@pytest.mark.parametrize("wait", [False, True])
+@in_event_loop
+async def test_orders_that_wait_for_no_delay_count_as_in_flight_until_their_replies(
+    monkeypatch: pytest.MonkeyPatch, *, wait: bool
+) -> None:
+    monkeypatch.setattr(acting, "_SENDING_SECONDS", 0)
+    queue, replies = CommandQueue(contended()), asyncio.Future[list[ClientError]]()
+    call = Mock(turn=None, unsent=None, span=None, needs_deadline=False)
+    services = call.services
+    services.commands, services.retries.earlier_orders = queue, AsyncMock()
+    services.retries.earlier_orders.return_value = EarlierOrders(Mock(), None, may_repeat=False)
+    services.admission.has_rules = services.vault_condition.is_outdated = False
+    services.exchange.orders_in().place_many.return_value = replies
+    orders = [NewOrder(market=1, intent=Intent.BUY_YES, price=100, lots=100)] * OF_OWNER_MAX
+    batch = Batch(call, orders, may_repeat=False)
+    await batch.check([False] * len(orders), [None] * len(orders))
+    (sending,) = await started(batch.send(wait=wait))
+    for _ in range(3):
+        await asyncio.sleep(0)
+    assert queue.try_enter(services.shares.of_account(), 1) == wait
+    replies.set_result([NotConnectedError("the nodes are gone")] * len(orders))
+    await sending
+    assert queue.try_enter(services.shares.of_account(), 1)

@@ -1,11 +1,13 @@
 """The Python clients of the web API, against a running exchange."""
 
 import asyncio
+import csv
 import time
 from collections.abc import Iterator
 from dataclasses import asdict
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal
+from io import StringIO
 
 import pytest
 
@@ -22,6 +24,7 @@ from quorumbook import (
     table_rows,
 )
 from quorumbook.client.web import answers, requests
+from quorumbook.client.web.web_client import Side
 from quorumbook.cluster.services.web import python_types
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
@@ -107,6 +110,31 @@ def test_streams_and_lists_show_a_trade(venue: Venue, client: SyncWebClient) -> 
     assert [one.yes for one in client.positions()] == [4]
     assert client.status().accepts_orders
     assert client.scores() == []
+
+
+def test_bot_reads_its_own_day(venue: Venue, client: SyncWebClient) -> None:
+    market, other = venue.open_market("Frost in April"), venue.trader()
+    steps: list[tuple[Side, str, str]] = [("buy", "no", "0.6"), ("sell", "yes", "0.5")]
+    for side, outcome, price in steps:
+        order = {
+            "market": market,
+            "side": "buy",
+            "outcome": outcome,
+            "price": price,
+            "shares": "10",
+        }
+        assert other("POST", "/v1/orders", order).status == 200
+        client.place(market, side, "yes", "0.5", 10)
+
+    sale, purchase = client.fills(market)
+    assert client.fills(market, until=sale.time) == [purchase]
+    assert client.fills(market, since=sale.time) == [sale]
+    assert client.activity(market, until=purchase.time) == []
+    course = client.profit(since=purchase.time).data
+    assert course[-1].realized - course[0].realized == 1 - sale.fee - purchase.fee
+    lines = [*csv.DictReader(StringIO(client.statement()))]
+    assert (lines[-1]["market_name"], lines[-1]["intent"]) == ("Frost in April", "sell_yes")
+    assert Decimal(lines[-1]["cash_usdc"]) == client.balances().cash + client.balances().locked
 
 
 @on_trial  # Only there can one operator close a market.

@@ -13,8 +13,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 from PIL import Image
 
-from quorumbook.cluster.operations.deploy.site import keep_site, read_site_files
-from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.operations.deploy.description import read_site
+from quorumbook.cluster.operations.deploy.saved_file import keep_named_files, save
+from quorumbook.cluster.operations.deploy.web import prepare_web
+from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
+from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.services.web.http.problems import Problem
 from quorumbook.cluster.services.web.login.server_key import read_server_key
 from quorumbook.cluster.services.web.login.wallet_login import check_answer, make_challenge
@@ -76,7 +79,7 @@ def test_site_is_a_table_or_a_file_with_or_without_its_heading(tmp_path: Path) -
 )
 def test_bad_setting_is_named(tmp_path: Path, text: str, message: str) -> None:
     with pytest.raises(ConfigError, match=re.escape(message)):
-        read_site_files(write(tmp_path, text))
+        read_site(write(tmp_path, text))
 
 
 @pytest.mark.parametrize(
@@ -155,23 +158,22 @@ def test_own_name_without_pictures_gets_a_preview_without_the_default_name() -> 
 def test_kept_copy_outlives_the_founders_files_and_is_new_only_after_a_change(
     tmp_path: Path,
 ) -> None:
-    (tmp_path / "web").mkdir()
-    web, logo = write(tmp_path / "web", WEB, "web.toml"), write(tmp_path, SVG.format("red"), "a")
+    deployment = create_deployment(tmp_path / "data", Plan(3, 7_400, "dev"))
+    logo = write(tmp_path, SVG.format("red"), "a")
     file = write(tmp_path, 'name = "Ä \\"1\\""\nlogo = "a"\n[links]\n"A. b" = "/docs"')
 
-    assert [keep_site(web, read_site_files(file)) for _ in range(2)] == [True, False]
-    logo.write_text(SVG.format("blue"))
-    assert keep_site(web, read_site_files(file))
-    logo.unlink()
+    def keep() -> bool:
+        site, files = read_site(file)
+        save(deployment.root, exchange := ExchangeFile(kind="trial", site=site))
+        return keep_named_files(deployment.root, exchange, files)
 
-    kept = load_settings(web).site
+    assert [keep(), keep()] == [True, False]
+    logo.write_text(SVG.format("blue"))
+    assert keep()
+    logo.unlink()
+    kept = load_settings(prepare_web(deployment).folder / "web.toml").site
     assert (kept.name, kept.links) == ('Ä "1"', load_site(file).links)
     assert "logo.png" in Appearance(kept).files
-
-
-def test_up_does_not_replace_a_site_that_is_written_in_the_settings(tmp_path: Path) -> None:
-    with pytest.raises(DeploymentError, match="has a `site` of its own"):
-        keep_site(write(tmp_path, f'{WEB}[site]\nname = "Acme"', "web.toml"), {})
 
 
 def test_login_names_the_site_and_refuses_the_text_of_another(tmp_path: Path) -> None:
@@ -201,7 +203,7 @@ def test_founders_language_is_served_without_its_empty_texts(tmp_path: Path) -> 
     (path,) = (one for one in site.files if one.startswith("assets/fr-"))
     assert json.loads(site.files[path]) == {"Buy {0}": "Acheter {0}"}
     assert path in site.tags
-    assert "translations.json" in read_site_files(file)
+    assert "site.translations" in read_site(file)[1]
 
 
 @pytest.mark.parametrize(

@@ -347,7 +347,7 @@ def test_stopping_process_answers_what_it_took_and_cancels_on_disconnect(
 
 
 def test_example_in_the_docs_runs(bot: Browser) -> None:
-    page = (ROOT / "docs" / "traders" / "websocket-orders.md").read_text()
+    page = (ROOT / "docs" / "traders" / "websocket.md").read_text()
     block = page.partition("```python\n")[2].partition("```")[0]
     assert bot.key is not None
     given = {"SERVER": bot.url.replace("http", "ws"), "KEY": bot.key[0], "SECRET": bot.key[1]}

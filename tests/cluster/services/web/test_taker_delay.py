@@ -4,11 +4,15 @@ import asyncio
 import json
 import secrets
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from decimal import Decimal
+from functools import partial
 from typing import Any
 
 import pytest
 from playwright.sync_api import Request, Route, expect
 
+from quorumbook import ApiError, WebClient
 from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_agent_answers import Desk, desk, new_desk
@@ -99,6 +103,31 @@ def test_maker_who_cancels_in_time_is_not_filled(venue: Venue) -> None:
     assert whole["code"] == alone.result().json["code"] == again["code"] == "cannot_fill"
     assert (at_once["filled"], at_once["after_delay"]["reason"]) == ("0", "immediate")
     assert (resting["filled"], resting["after_delay"]["rested"]) == ("0", "2")
+
+
+def test_joined_orders_wait_for_no_delay_but_their_own(venue: Venue) -> None:
+    one, user = Delayed(venue), new_program(venue.trader())
+
+    async def scenario() -> None:
+        async with WebClient(venue.url, ":".join(user.key or ()), retry_seconds=0) as web:
+            take = partial(web.place, one.market, "buy", "yes", "0.5")
+            rest = partial(web.place, venue.market, "buy", "yes", "0.01", 10)
+            taker = asyncio.create_task(take(15, idempotency_key="a"))
+            killed = asyncio.create_task(take(1, time_in_force="fok"))
+            await asyncio.gather(rest(), rest())
+            repeat = asyncio.create_task(take(15, idempotency_key="a"))
+            await asyncio.gather(rest(), rest())
+            assert (await web.cancel_all()).waiting == 2
+            placed = await taker
+            assert (placed.filled, placed.cost, placed.repeated) == (Decimal(10), Decimal(5), False)
+            assert placed.after_delay
+            assert await repeat == replace(placed, repeated=True)
+            with pytest.raises(ApiError) as failure:
+                await killed
+            assert (failure.value.status, failure.value.code) == ("rejected", "cannot_fill")
+
+    with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
+        thread.submit(asyncio.run, scenario()).result()
 
 
 def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) -> None:

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.services.web.conftest import Venue
+from tests.cluster.services.web.test_taker_delay import Delayed
 from tests.support.paths import ROOT
 from tests.support.web.public_clients.environment import needs_clients
 from tests.support.web.web_process import new_program
@@ -80,6 +81,15 @@ def test_client_trades_and_recovers_from_a_broken_network(
     run(project, "node", compile_program(package, project, text), venue.url, market, *keys)
 
 
+def test_client_joins_orders_and_each_keeps_its_own_answer(
+    venue: Venue, package: Path, project: Path
+) -> None:
+    text = (ROOT / "tests/support/web/typescript/joining.ts").read_text()
+    markets = venue.open_market("Joined"), Delayed(venue).market
+    program = compile_program(package, project, text)
+    run(project, "node", program, venue.url, *markets, *new_key(venue))
+
+
 def test_commonjs_program_finds_the_package(package: Path, project: Path) -> None:
     (project / "old.cts").write_text(
         "import * as client from 'quorumbook';\n"
@@ -92,7 +102,7 @@ def test_commonjs_program_finds_the_package(package: Path, project: Path) -> Non
 
 
 def test_example_in_the_docs_runs(venue: Venue, package: Path, project: Path) -> None:
-    page = (ROOT / "docs/traders/typescript.md").read_text()
+    page = (ROOT / "docs/traders/web-api.md").read_text().partition("### A parlay in TypeScript")[0]
     (text,) = re.findall(r"```ts\n(.*?)```", page, re.DOTALL)
     program = compile_program(package, project, text.replace("http://127.0.0.1:7500", venue.url))
     name, secret = new_key(venue)

@@ -24,11 +24,22 @@ from tests.support.commands import lifecycle as life
 from tests.support.commands import orders as o
 from tests.support.commands import parlays as bets
 from tests.support.commands import rules as r
+from tests.support.commands import staff
 from tests.support.engine.comparison import Sender, VenuePair
 from tests.support.engine.venue_driver import SECOND_NS, USDC, address_of, genesis
 
 BOT, LAPTOP, RUTH = (name.ljust(32, b".") for name in (b"bot", b"laptop", b"ruth"))
 SOON = 10**6 * SECOND_NS
+OF_STAFF = (
+    *(staff.StaffAppoint, staff.StaffLimitsSet, staff.MakerSet, staff.MakerFund, staff.MakerPause),
+    *(
+        staff.MarketsPropose,
+        staff.EventClarify,
+        staff.EventReopen,
+        staff.EventTimes,
+        staff.OutcomeAdd,
+    ),
+)
 
 
 class Tour:
@@ -164,7 +175,7 @@ class Tour:
 def test_engine_and_reference_model_accept_a_command_of_every_kind(rules: int) -> None:
     """Vault commands are left out because they have their own model.
 
-    Approvals have their own test. Protection needs a vault.
+    Approvals and the commands that came with staff have their own tests. Protection needs a vault.
     REDEEM is left out because payouts are never delayed here.
     """
     tour = Tour(rules)
@@ -178,5 +189,6 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind(rules: int) -
     others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}
     others |= {*range(VAULT_BIND, VAULT_SEEN + 1), SIGNED, r.LateLimitSet.kind}
     others |= {life.AttestWithTerms.kind}  # The model has no signatures.
+    others |= {command.kind for command in OF_STAFF}
     others |= {r.RulesSet.kind} if rules == NEWEST_RULES else set()
     assert set(COMMAND_SIZES) - others == tour.accepted

@@ -1,7 +1,7 @@
 """What the house would pay for its open parlays, by owner and by leg."""
 
 from collections import Counter
-from collections.abc import Container
+from collections.abc import Container, Iterable, Sequence
 from typing import Any
 
 from quorumbook.cluster.runtime.catalogue.parlay_prices import Bet, Held
@@ -73,6 +73,16 @@ class Exposure:
     def of_leg(self, market: int, *, is_yes: bool) -> int:
         """Return how much of its limit one side of a market has used."""
         return self._leg_payouts[market, is_yes] + self._cashed_out[market, is_yes]
+
+    def of_bets(self, bets: Iterable[Sequence[int]]) -> int:
+        """Return the most that one result can pay on some bets, each with at most one winner."""
+        total = 0
+        for markets in bets:
+            if_lost = [self.of_leg(market, is_yes=False) for market in markets]
+            if_won = [self.of_leg(market, is_yes=True) for market in markets]
+            gains = (won - lost for won, lost in zip(if_won, if_lost, strict=True))
+            total += sum(if_lost) + max(0, *gains)
+        return total
 
     def largest_leg(self) -> int:
         """Return the highest payout that waits for one leg."""

@@ -27,7 +27,7 @@ from quorumbook.cluster.runtime.catalogue.parlay_prices import (
     price_of,
 )
 from quorumbook.cluster.runtime.service.steps import watched_step
-from quorumbook.cluster.services.markets.maker.house.cash import move_cash, moved_cash
+from quorumbook.cluster.services.markets.maker.house.cash import CashError, move_cash, moved_cash
 from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
 from quorumbook.cluster.services.markets.maker.house.losses import RecentLosses, within_limits
 from quorumbook.cluster.services.markets.maker.house.offers import offered_leg
@@ -227,13 +227,14 @@ class House:
     def _offer(self, values: Iterable[LegValue]) -> Offer:
         if (terms := self._terms) is None:
             return Offer()
-        allowed = map(self._restrictions.applied_to, values)
+        allowed = list(map(self._restrictions.applied_to, values))
         legs = {one.market: offered_leg(one, self._settings, self._exposure) for one in allowed}
         cash = max(0, terms.cash - sum(self._promised.values()))
         places = max(0, terms.places - len(self._exposure))
         offer = Offer(terms._replace(cash=cash, places=places), legs)
         lost, event_of = self._recent.largest(time.time_ns()), self._values.event_of
-        return within_limits(offer, self._settings, self._exposure.losses, lost, event_of)
+        beside = {value.market: [markets[0] for markets in value.beside] for value in allowed}
+        return within_limits(offer, self._settings, self._exposure.losses, lost, event_of, beside)
 
     def _whole_offer(self) -> Offer:
         values = self._values.all(time.time_ns())
@@ -251,7 +252,11 @@ class House:
     async def _look(self, number: int) -> None:
         """Move cash if the settings ask for that, and renew the terms and the status."""
         client, settings = await self._client.open(), self._settings  # It may have been evicted.
-        trouble = await move_cash(client, number, settings.cash)
+        trouble = ""
+        try:
+            await move_cash(client, number, settings.cash)
+        except CashError as error:
+            trouble = str(error)
         house, paid_for = await client.queries.house(), set(self._filled)
         account = await client.queries.account(number)
         if house is None or account is None or house.account != number:

@@ -7,7 +7,7 @@ would win is subtracted, because that parlay can be cashed out, or end on anothe
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from math import prod
 from typing import Final
@@ -83,7 +83,7 @@ def _by_event(
 ) -> dict[int, dict[_Side, _Sums]]:
     events: dict[int, dict[_Side, _Sums]] = defaultdict(dict)
     for side, one in sums.items():
-        # A market that is not known counts by itself, which can only overstate the total.
+        # A line, or a market that is not known, counts by itself. That only overstates the total.
         events[event_of(side[0]) or -side[0]][side] = one
     return events
 
@@ -129,10 +129,12 @@ def within_limits(
     losses: OpenLosses,
     lost: int,
     event_of: Callable[[int], int],
+    beside: Mapping[int, Iterable[int]] | None = None,
 ) -> Offer:
     """Return an offer with no more room than `match_loss` and `total_loss` leave.
 
-    `lost` is the loss of the last day. Parlays at long odds may use half of each limit.
+    `lost` is the loss of the last day. Parlays at long odds may use half of each limit. For each
+    market, `beside` has a market of each other bet on its match.
     """
     terms, legs = offer
     if terms is not None and settings.total_loss:
@@ -142,8 +144,14 @@ def within_limits(
         terms = terms._replace(cash=cash, reserved_cash=cash - for_long_odds)
     if terms is not None and settings.match_loss:
         events = losses.by_event(event_of)
+        worst = {event: max(results.values()) for event, results in events.items()}
+
+        def limit(market: int) -> int:
+            others = (beside or {}).get(market, ())
+            return settings.match_loss - sum(worst.get(event_of(other), 0) for other in others)
+
         legs = {
-            market: _within(row, settings.match_loss, events.get(event_of(market), {}))
+            market: _within(row, limit(market), events.get(event_of(market), {}))
             for market, row in legs.items()
         }
         terms = terms._replace(reserved_room=min(terms.reserved_room, settings.match_loss // 2))

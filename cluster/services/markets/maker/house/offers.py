@@ -21,14 +21,16 @@ def offered_leg(value: LegValue, settings: ParlaySettings, exposure: Exposure) -
     yes = fair.price - fair.tie // 2
     no = PRICE_SCALE - fair.tie - yes
     half = value.half_width  # It sells by an exchange's ask, and buys back by its bid.
+    # One score can win a match's winner and all its lines, so they share the limit.
+    room = settings.leg_payout - exposure.of_bets(value.beside)
     return row._replace(
         yes_price=_price(yes + half, no - half, factor),
         no_price=_price(no + half, yes - half, factor),
         yes_bid=max(0, yes - half) * BPS_SCALE // factor,
         no_bid=max(0, no - half) * BPS_SCALE // factor,
         tie_bid=fair.tie * BPS_SCALE // factor,
-        yes_room=max(0, settings.leg_payout - exposure.of_leg(value.market, is_yes=True)),
-        no_room=max(0, settings.leg_payout - exposure.of_leg(value.market, is_yes=False)),
+        yes_room=max(0, room - exposure.of_leg(value.market, is_yes=True)),
+        no_room=max(0, room - exposure.of_leg(value.market, is_yes=False)),
         expires_ns=fair.until_ns,
     )
 

@@ -30,7 +30,7 @@ class HouseStatus:
     refusals: Counter[str] = field(default_factory=Counter)
 
     def collect(self) -> Iterator[Metric]:
-        """Yield every figure; docs/reference/metrics.md is made from their help texts."""
+        """Yield every figure; the pages of metrics are made from their help texts."""
         yield from gauges(
             _PREFIX,
             ("failing", "1 while the house is switched on and needs help", bool(self.trouble)),

@@ -3,12 +3,14 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
+from decimal import Decimal
 from functools import partial
 from math import isfinite
 from typing import Any
 
 import msgspec
 
+from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.services.web.adapters.polymarket.gamma_rows import Row
 from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
     Token,
@@ -30,6 +32,7 @@ from quorumbook.cluster.services.web.adapters.polymarket.markets import (
 from quorumbook.cluster.services.web.adapters.polymarket.price_routes import best_prices, last_trade
 from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts
 from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.views.about import MatchLine
 from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -69,6 +72,7 @@ async def market_view(services: Services, row: Row) -> Json:
         "marketMakerAddress": "",  # @polymarket/client requires it.
         "question": row.about.title,
         "groupItemTitle": row.about.title,
+        **_line(row.about.line),
         "events": [_event_link(row.event) | _price_to_beat(services, row)] if row.event else [],
         # These three are texts with JSON in them.
         "outcomes": _text([outcome_name(services, one) for one in tokens]),
@@ -99,6 +103,20 @@ async def market_view(services: Services, row: Row) -> Json:
             "rebateRate": known.schedule.rebate_bps / 10_000 if known.schedule else 0,
         },
     }
+
+
+def _line(line: MatchLine | None) -> Json:
+    """Return the fields by which programs recognise a spread, a total or a map."""
+    if line is None:
+        return {}
+    teams, number = f"{line.home} vs. {line.away}", Decimal(line.number)
+    kind, question = {
+        LineKind.SPREAD: ("spreads", f"Spread: {line.home} ({number:+})"),
+        LineKind.TOTAL: ("totals", f"{teams}: O/U {number}"),
+        LineKind.MAP: ("child_moneyline", f"{teams} - Map {number} Winner"),
+    }[LineKind(line.kind)]
+    fields = {"sportsMarketType": kind, "question": question}
+    return fields if line.kind == LineKind.MAP else {**fields, "line": float(number)}
 
 
 def _common(services: Services, row: Row) -> Json:

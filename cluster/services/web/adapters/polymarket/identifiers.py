@@ -2,6 +2,9 @@
 
 A token is one outcome of a market. Its number begins with digits that only this exchange has: a
 signed order names no token of another exchange, so nobody can use it there.
+
+An order's ID is the exchange's number, and not the hash that the wallet has signed. With the hash,
+each order would need a row in the database before its answer.
 """
 
 import re

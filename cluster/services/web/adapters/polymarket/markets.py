@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from quorumbook.client.event_types.public_events import GridChanged
 from quorumbook.client.record_types.records import MarketRecord, ScheduleRecord
+from quorumbook.cluster.runtime.catalogue.lines import LineKind, line_of
 from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, day_text
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
@@ -108,9 +109,11 @@ async def known_market(services: Services, number: int) -> KnownMarket:
 def outcome_names(services: Services, market: int) -> tuple[str, ...]:
     """Return the teams, Up and Down, or Yes and No, by the texts that the process holds."""
     record = services.markets.markets.get(market)
-    if record is None or not services.settings.named_outcomes:
+    if record is None or not _may_have_names(services, record):
         return YES_AND_NO
     about = services.catalogue.about(Kind.MARKET, market, record.name)
+    if line := about.line:  # Polymarket has the number in a field of its own.
+        return ("Over", "Under") if line.kind == LineKind.TOTAL else (line.home, line.away)
     return about.sides or (("Up", "Down") if about.up_or_down else YES_AND_NO)
 
 
@@ -124,18 +127,23 @@ async def load_outcome_names(services: Services, markets: Iterable[int]) -> None
 
     Markets whose names are known, or that cannot have any, never wait for the database.
     """
-    if not services.settings.named_outcomes:
-        return
     if missing := [one for one in set(markets) if _may_lack_names(services, one)]:
         await services.load(Kind.MARKET, missing)
 
 
 def _may_lack_names(services: Services, market: int) -> bool:
     if (record := services.markets.markets.get(market)) is None:
-        return True
+        return services.settings.named_outcomes
+    return _may_have_names(services, record) and outcome_names(services, market) is YES_AND_NO
+
+
+def _may_have_names(services: Services, record: MarketRecord) -> bool:
+    """Return whether to name its sides. A line needs that: "Yes" could be Over or Under."""
     match = MATCH_MARKET.fullmatch(record.name)
+    if match and line_of(match["outcome"]):
+        return True
     may_have = match["outcome"] == "both" if match else is_up_or_down(record.name)
-    return may_have and outcome_names(services, market) is YES_AND_NO
+    return may_have and services.settings.named_outcomes
 
 
 def clob_rewards(pool: Pool | None) -> Json:

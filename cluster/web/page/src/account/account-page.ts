@@ -8,6 +8,7 @@ import { get, post, put } from '../state/api';
 import { now } from '../state/clock';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
+import { downloadCsv } from '../parts/download';
 import { Loading } from '../parts/loading';
 import { closing, playCurrency, typed } from '../text/numbers';
 import '../parts/one-time-link';
@@ -87,9 +88,7 @@ async function downloadStatement(): Promise<void> {
     parts.push(page.data.map((line) => `${line}\r\n`).join(''));
     cursor = page.next_cursor;
   }
-  const href = URL.createObjectURL(new Blob(parts, { type: 'text/csv' }));
-  const download = `statement-${new Date(now()).toISOString().slice(0, 10)}.csv`;
-  Object.assign(document.createElement('a'), { href, download }).click();
+  downloadCsv(`statement-${new Date(now()).toISOString().slice(0, 10)}.csv`, parts);
 }
 
 @customElement('statement-panel')

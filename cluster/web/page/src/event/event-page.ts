@@ -4,12 +4,15 @@ import { customElement, property } from 'lit/decorators.js';
 import { getShared } from '../state/api';
 import '../operator/catalogue-editor';
 import { elapsed } from '../state/clock';
-import type { Event, Market, Outcome, Series } from '../state/contract';
+import type { CardMarket, Event, Market, Outcome, Series } from '../state/contract';
 import './event-chart';
 import { leaderOf, resultView, withImpliedProposals } from './event-result';
 import { rulesView, summaryView } from './event-rules';
 import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from '../state/exchange';
+import { isLadder, ladderView } from './ladder';
+import { linesView } from './lines';
+import { notesView } from './rule-notes';
 import { holdingsView } from './holdings';
 import { Loading } from '../parts/loading';
 import {
@@ -17,7 +20,9 @@ import {
   chanceView,
   isOutdated,
   isOver,
-  likeliestFirst,
+  allMarkets,
+  answerOf,
+  leadingFirst,
   pictureView,
   sideName,
   subtitleOf,
@@ -52,6 +57,9 @@ import { localTitle } from '../text/local-titles';
 const REREAD_MS = { play: 5_000, real: 20_000 };
 type Chosen = { market: number; outcome: Outcome };
 
+/** A place for a late answer is hidden until it has a name. */
+const namedIn = ({ markets }: Event): Market[] => markets.filter((market) => market.log_name);
+
 /** One event: its answers, the chart, the book and the trades of the chosen answer, and the order ticket. */
 @customElement('event-page')
 export class EventPage extends View {
@@ -64,6 +72,7 @@ export class EventPage extends View {
   #timer?: ReturnType<typeof setInterval>;
   #hasEdited = false;
   #readAt = 0;
+  #linkedLine?: number;
   readonly #event = new Loading(() => this.#load());
   readonly #reload = (): void => {
     this.#hasEdited = true;
@@ -86,7 +95,7 @@ export class EventPage extends View {
 
   protected override willUpdate(changes: PropertyValues<this>): void {
     if (!changes.has('slug')) return this.#moveOn();
-    this.#event.value = undefined;
+    this.#event.value = this.#linkedLine = undefined;
     this.#outcome = (parameter('side') || this.#draft?.outcome) === 'no' ? 'no' : 'yes';
     void this.#event.start();
   }
@@ -112,11 +121,19 @@ export class EventPage extends View {
     this.#readAt = elapsed();
     const isEditor = (this.#hasEdited && isInUse()) || exchange.session?.scopes.includes('operator'); // who must see what was just saved
     if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
-    const path = `/v1/events/${encodeURIComponent(this.slug)}`;
-    const event = await getShared<Event>(path, isEditor ? 0 : 2);
+    const event = await this.#read(isEditor ? 0 : 2);
     // A link to a new market must not open another one.
     const named = Number(parameter('market'));
-    return named && !event.markets.some(({ id }) => id === named) ? getShared<Event>(path, 0) : event;
+    return named && !allMarkets(event).some(({ id }) => id === named) ? this.#read(0) : event;
+  }
+
+  /** The lines of a match have an event of their own, and are shown on the match's page. */
+  async #read(seconds: number): Promise<Event> {
+    const event = await getShared<Event>(`/v1/events/${encodeURIComponent(this.slug)}`, seconds);
+    if (!event.match_event) return event;
+    const match = await getShared<Event>(`/v1/events/${event.match_event}`, seconds);
+    this.#linkedLine = event.markets[0]?.id;
+    return match.lines.length ? match : event;
   }
 
   /** Loads edited texts, closing times, proposals and results. A failure leaves the page as it is. */
@@ -124,7 +141,7 @@ export class EventPage extends View {
     const shown = this.#event.value;
     if (this.follows || !shown) return;
     const isDue = !document.hidden && elapsed() - this.#readAt > REREAD_MS[playCurrency ? 'play' : 'real'];
-    if (!shown.markets.some((market) => (isDue && !isOver(market)) || isOutdated(market, exchange.fresh(market))))
+    if (!allMarkets(shown).some((market) => (isDue && !isOver(market)) || isOutdated(market, exchange.fresh(market))))
       return;
     const event = await this.#fetch().catch(() => shown);
     if (this.#event.value === shown) this.#event.value = event;
@@ -133,8 +150,11 @@ export class EventPage extends View {
 
   async #load(): Promise<Event> {
     const event = await this.#fetch();
-    const wanted = this.#event.value ? this.#chosen : Number(parameter('market')) || this.#draft?.market;
-    const first = event.markets.find(({ id }) => id === wanted) ?? likeliestFirst(event.markets)[0];
+    const wanted = this.#event.value
+      ? this.#chosen
+      : Number(parameter('market')) || this.#draft?.market || this.#linkedLine;
+    const named = namedIn(event);
+    const first = [...named, ...event.lines].find(({ id }) => id === wanted) ?? leadingFirst(named)[0];
     if (first && this.isConnected) this.#choose(first.id);
     return event;
   }
@@ -172,12 +192,14 @@ export class EventPage extends View {
 
   #view(event: Event): TemplateResult {
     entitle(titleOf(event));
-    const markets = withImpliedProposals(event.markets.map((market) => exchange.fresh(market)));
-    const market = markets.find(({ id }) => id === this.#chosen);
+    const markets = withImpliedProposals(namedIn(event).map((market) => exchange.fresh(market)));
+    const lines = event.lines.map((line) => exchange.fresh(line));
+    const market = [...markets, ...lines].find(({ id }) => id === this.#chosen);
     if (!market)
       return html`<h1>${event.name}</h1>
         <p class="empty">${msg('This event has no answers yet.')}</p>`;
     const results = resultsOf(event.name, markets);
+    const beside = market.line ? [market] : markets; // A line is a bet of its own.
     const isOperator = exchange.session?.scopes.includes('operator');
     const series = event.series ? seriesOf(event.series.name) : undefined;
     // The ticket stays while a series changes periods, with what was written into it.
@@ -186,31 +208,31 @@ export class EventPage extends View {
       .market=${market}
       .outcome=${this.#outcome}
       .lastEdit=${lastEditOf(event)}
-      .results=${results}
+      .results=${market.line ? undefined : results}
       @pick=${({ detail }: CustomEvent<Chosen>) => this.#choose(detail.market, detail.outcome)}
     ></order-ticket>`;
     const editor = html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`;
     return html`<div class="split">
         <div>
           ${this.#heading(event, markets, market)} ${event.series ? periodPanel(event, market, series) : ''}
-          ${results ? html`<section class="panel match">${scoreboard(event, results)}${isDone ? '' : this.#picks(results)}</section>` : ''}
-          <event-chart .markets=${markets} .chosen=${market}></event-chart>
+          ${results ? this.#match(event, results, lines) : ''} ${isLadder(markets) ? this.#ladder(markets) : ''}
+          <event-chart .markets=${beside} .chosen=${market}></event-chart>
           ${
-            markets.length > 1 && (!results || isDone)
+            markets.length > 1 && !isLadder(markets) && (!results || markets.every(isOver))
               ? html`<ul class="outcomes">
                   ${markets.map((answer) => this.#answer(answer))}
                 </ul>`
               : ''
           }
-          ${holdingsView(markets, (held, outcome) => this.#trade(held, outcome, 'sell'))}
-          <open-orders .markets=${markets}></open-orders>
+          ${holdingsView([...markets, ...lines], (held, outcome) => this.#trade(held, outcome, 'sell'))}
+          <open-orders .markets=${[...markets, ...lines]}></open-orders>
           ${this.follows && series ? [earlierHoldings(series), resultLinks(series.past, market)] : ''}
-          ${evidenceView(market.evidence ? market : (leaderOf(markets) ?? market))} ${questionHistory(event)}
-          ${this.#bookAndTrades(market, markets.length > 1, isDone)} ${rulesView(event, market)}
+          ${evidenceView(market.evidence ? market : (leaderOf(beside) ?? market))} ${questionHistory(event)}
+          ${this.#bookAndTrades(market, markets.length + lines.length > 1, isDone)} ${rulesView(event, market)}
         </div>
-        ${isOperator ? editor : isDone ? resultView(market, markets) : ticket}
+        ${isOperator ? editor : isDone ? resultView(market, beside) : ticket}
       </div>
-      ${isDone || isOperator || results ? '' : this.#buyBar(market, markets.length > 1)}`;
+      ${isDone || isOperator || results || isLadder(markets) ? '' : this.#buyBar(market, markets.length > 1)}`;
   }
 
   #heading(event: Event, markets: Market[], market: Market): TemplateResult {
@@ -223,7 +245,7 @@ export class EventPage extends View {
       event.series && localTitle(event.name, event.series) !== event.name ? shortTime : closing,
     );
     const chosen = {
-      ...(markets.length > 1 && { market: market.id }),
+      ...(allMarkets(event).length > 1 && { market: market.id }),
       ...(this.#outcome === 'no' && !isOver(market) && { side: 'no' }),
     };
     const facts = [category, subtitleOf(event), time, peopleView(event) ?? tradedIn(markets)].filter(Boolean);
@@ -243,14 +265,34 @@ export class EventPage extends View {
           .path=${this.follows ? seriesPath(this.slug, chosen) : eventPath(event.slug, chosen)}
         ></share-button>
       </div>
-      ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
+      ${notesView(event, market)} ${changesView(event, market)} ${moderatorActions(event, market, this.#reload)}
     </section>`;
   }
 
-  #picks(results: MatchResult[]): TemplateResult {
-    return html`<div class="picks">
-      ${results.map(({ name, market, outcome, look }) => html`<button class="button ${look}" aria-pressed=${market.id === this.#chosen && outcome === this.#outcome} @click=${() => this.#trade(market.id, outcome, 'buy')}><span>${name}</span> <b class="live">${priceText(market, outcome)}</b></button>`)}
-    </div>`;
+  #match(event: Event, results: MatchResult[], lines: Market[]): TemplateResult {
+    const pick = ({ name, market, outcome, look }: MatchResult): TemplateResult =>
+      html`<button
+        class="button ${look}"
+        aria-pressed=${market.id === this.#chosen && outcome === this.#outcome}
+        @click=${() => this.#trade(market.id, outcome, 'buy')}
+      >
+        <span>${name}</span> <b class="live">${priceText(market, outcome)}</b>
+      </button>`;
+    const ended = (line: CardMarket): TemplateResult =>
+      html`<button class="plain link" @click=${() => this.#choose(line.id)}>${answerOf(line)}</button>`;
+    return html`<section class="panel match">
+      ${scoreboard(event, results)}
+      ${results.every(({ market }) => isOver(market)) ? '' : html`<div class="picks">${results.map(pick)}</div>`}
+      ${linesView(lines, pick, ended)}
+    </section>`;
+  }
+
+  #ladder(markets: Market[]): TemplateResult {
+    return ladderView(markets, {
+      chosen: this.#chosen,
+      choose: (market) => this.#choose(market),
+      buy: (market, outcome) => this.#trade(market, outcome, 'buy'),
+    });
   }
 
   #bookAndTrades(market: Market, hasOthers: boolean, isDone: boolean): TemplateResult {
@@ -335,6 +377,6 @@ function periodPanel(event: Event, market: Market, series?: Series): TemplateRes
   );
   return html`<section class="panel bar">
     ${periodView(event, market)}
-    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>${msg('Go to the present period')}</a>` : html`<p class="soft">${rule}</p>`}
+    ${series && series.current.id !== event.id ? html`<a class="button main" href=${seriesPath(series.name)}>${msg('Go to the present period')}</a>` : market.range ? '' : html`<p class="soft">${rule}</p>`}
   </section>`;
 }

@@ -14,6 +14,7 @@ const descriptionOf = (event: Event, market: Market): string =>
   (event.markets.length > 1 ? event : market).description || event.description;
 
 function usualSummary(event: Event, market: Market): string {
+  if (market.line) return usualSummary(event, { ...event.markets[0]!, line: null }); // The page must not jump when a line is chosen.
   if (playCurrency) return event.kind === 'independent' ? '' : msg('Exactly one answer wins.');
   if (market.sides.length)
     return msg(str`A share of the winning team pays ${dollars(1)}. In a draw, both pay ${dollars(0.5)}.`);
@@ -62,7 +63,7 @@ export function rulesView(event: Event, market: Market): TemplateResult {
       ? msg('When a moderator closes it.')
       : msg('When the exchange closes it.');
   return html`<section id="rules">
-    <h2>${msg('Rules')}</h2>
+    <h2>${msg('Rules')}${market.line ? `: ${nameOf(market)}` : ''}</h2>
     ${rules && rulesText(rules, market)}
     <dl class="facts">
       ${

@@ -2,6 +2,7 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market } from '../state/contract';
+import { sideName } from '../text/market-words';
 import { dollars, figure } from '../text/numbers';
 import { visible } from '../text/visible-text';
 import { outcomeWords } from '../text/generated';
@@ -9,6 +10,7 @@ import { outcomeWords } from '../text/generated';
 /** What resolvers write, in the order in which people read it. */
 const NAMES: Record<string, string> = {
   price_to_beat: msg('Price to beat'),
+  range: msg('Range'),
   value: msg('Final price'),
   start_time: msg('Start'),
   time: msg('End'),
@@ -38,11 +40,12 @@ function write(key: string, value: string): string {
   return key.endsWith('time') ? value.replace(/^([\d-]+)T([\d:.]+)Z$/, '$1 $2 UTC') : value;
 }
 
-export function evidenceView({ evidence, up_or_down: isUpOrDown, sides }: Market): TemplateResult | string {
+export function evidenceView(market: Market): TemplateResult | string {
+  const { evidence, up_or_down: isUpOrDown, sides } = market;
   if (!evidence) return '';
   const fields = new Map(fieldsOf(evidence.text));
   const pays = sides?.length
-    ? msg(str`A share of ${sides[0]!} pays`)
+    ? msg(str`A share of ${sideName(market, 'yes')} pays`)
     : isUpOrDown
       ? msg('An Up share pays')
       : msg('A YES share pays');

@@ -35,6 +35,16 @@ const SENTENCES: Sentence[] = [
   (span) =>
     str`A correction in the last ${span} before the payout may be too late, and so may one while the source cannot be read.`,
   () => str`A payout is final.`,
+  () => str`YES is Over, and NO is Under.`,
+  (least) => str`Over wins if both scores add up to ${least} or more, and Under wins otherwise.`,
+  (least) => str`YES wins if the home team leads by ${least} or more, and NO wins otherwise.`,
+  (least) => str`NO wins if the away team leads by ${least} or more, and YES wins otherwise.`,
+  (source, id) => str`The score that decides the match counts, once ${source} shows its match ${id} as finished.`,
+  () => str`A team's score is the number of maps that it has won.`,
+  (map, source, id) => str`The team that has won map ${map} wins, once ${source} shows its match ${id} as finished.`,
+  () => str`If this map is not completed, both sides pay 0.50.`,
+  () => str`A completed map counts even if the match is abandoned later.`,
+  () => str`If the source shows the match as forfeited, both sides pay 0.50.`,
   // The rules that the example files and the demo add.
   () => str`Overtime counts.`,
   () => str`The score at the end of play counts, with any extra time, but without a penalty shoot-out.`,

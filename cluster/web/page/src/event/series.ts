@@ -43,7 +43,7 @@ function dueSince({ current, past }: Series, now: number): number {
   const { starts_at: start, ends_at: end } = current.series!;
   if (now >= end) return end;
   if (current.markets.every((market) => isOver(exchange.fresh(market)))) return now - 10 * SECOND_MS;
-  if (now >= start && current.markets.some((market) => market.price_to_beat === null)) return start;
+  if (now >= start && current.markets.some((market) => market.price_to_beat === null && !market.range)) return start;
   return past.find(({ results }) => results.includes(null))?.ends_at ?? 0;
 }
 
@@ -53,10 +53,14 @@ export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket)
   const [term, left] = now < start ? [msg('Starts in'), start - now] : [msg('Ends in'), end - now];
   const isOn = left > 0 && !isOver(market);
   return html`<dl class="period">
-    <div>
-      <dt>${msg('Price to beat')}</dt>
-      <dd>${market.price_to_beat ? figure(market.price_to_beat) : now < start ? msg('At the start') : '–'}</dd>
-    </div>
+    ${
+      market.range
+        ? ''
+        : html`<div>
+            <dt>${msg('Price to beat')}</dt>
+            <dd>${market.price_to_beat ? figure(market.price_to_beat) : now < start ? msg('At the start') : '–'}</dd>
+          </div>`
+    }
     ${isOn ? priceView(livePriceOf(series!.name), market.price_to_beat, start) : ''}
     <div>
       <dt>${isOn ? term : msg('Ended')}</dt>
@@ -65,15 +69,18 @@ export function periodView({ series }: Pick<Card, 'series'>, market: CardMarket)
   </dl>`;
 }
 
-/** The current price, and how far it is from the price to beat. One that is not current says so. */
+/** A price that is not current says so. */
+export const priceLabel = ({ time }: LivePrice): string =>
+  serverTime() - time < OLD_MS ? msg('Price now') : msg(str`At ${shortTime(time)}`);
+
+/** The current price, and how far it is from the price to beat. */
 function priceView(price: LivePrice | undefined, toBeat: string | null, start: number): TemplateResult | string {
   if (!price) return '';
-  const age = serverTime() - price.time;
   const places = Math.max(...[price.value, toBeat ?? ''].map((text) => text.split('.')[1]?.length ?? 0));
   const lead = toBeat && price.time >= start ? Number(price.value) - Number(toBeat) : undefined;
   const [sign, tone] = !lead ? ['=', ''] : lead > 0 ? ['▲', 'yes'] : ['▼', 'no'];
   return html`<div>
-    <dt>${age < OLD_MS ? msg('Price now') : msg(str`At ${shortTime(price.time)}`)}</dt>
+    <dt>${priceLabel(price)}</dt>
     <dd class="live ${tone}">
       ${figure(price.value)}
       <small
@@ -84,9 +91,10 @@ function priceView(price: LivePrice | undefined, toBeat: string | null, start: n
 }
 
 /** A sign, its words and its colour. */
-function resultOf({ results }: PastPeriod, market?: CardMarket): [sign: string, words: string, tone: string] {
+function resultOf({ results, winner }: PastPeriod, market?: CardMarket): [sign: string, words: string, tone: string] {
   if (!results.length || results.includes(null)) return ['…', msg('Answer to come'), ''];
   const won = results.filter((result) => Number(result) === 1).length;
+  if (winner) return ['●', winner, ''];
   if (results.length > 1) return [String(won), msg(str`${won} of ${results.length} YES`), won ? 'yes' : 'no'];
   return won
     ? ['▲', sideName(market, 'yes'), 'yes']

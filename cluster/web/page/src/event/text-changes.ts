@@ -12,15 +12,20 @@ const NAMES = {
   source_url: msg('address of the source'),
 } as const;
 
-/** When a text of an event or of any of its answers was last edited; 0 if never. */
+/** When a text of an event or of any of its answers was last edited, or got a note; 0 if never. */
 export const lastEditOf = (event: Event): number =>
-  Math.max(0, ...[event, ...event.markets].flatMap((one) => one.text_changes.map(({ changed_at: at }) => at)));
+  Math.max(
+    0,
+    ...[event, ...event.markets, ...event.lines].flatMap((one) => one.text_changes.map(({ changed_at: at }) => at)),
+    ...[...event.markets, ...event.lines].flatMap(({ notes }) => notes.map(({ added_at: at }) => at)),
+  );
 
 /** The last edit that the user has read, on a card or on the event's page, by the event's number. */
 export const readEdits = new Map<number, number>();
 
 /** The changes of an event and of all its answers, without those that only repeat the event's. */
-function allChanges({ text_changes: own, markets }: Event): (TextChange & { answer?: string })[] {
+function allChanges({ text_changes: own, ...event }: Event): (TextChange & { answer?: string })[] {
+  const markets = [...event.markets, ...event.lines];
   const isNew = (one: TextChange): boolean =>
     !own.some(
       ({ field, before, previous }) => field === one.field && before === one.before && previous === one.previous,
@@ -58,6 +63,7 @@ export function changesView(event: Event, market: Market): TemplateResult | stri
 
 /** The rules of an event and of its market. An import gives both one text: after a correction, the old copy is left out. */
 export function rulesOf(event: Event, market: Market): string {
+  if (market.line) return market.rules; // The event's rules are about who wins the match.
   const changes = [...event.text_changes, ...market.text_changes];
   const replaced = changes.filter(({ field, restored }) => field === 'rules' && !restored).map(({ before }) => before);
   const current = [...new Set([event.rules, market.rules])].filter((text) => text && !replaced.includes(text));

@@ -1,7 +1,7 @@
 // The links to the main pages: in the header, and on phones in a bar at the bottom.
 import { msg } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
-import { exchange } from '../state/exchange';
+import { exchange, seesEverything } from '../state/exchange';
 import { isModerator } from '../moderator/moderator-parts';
 import { playCurrency } from '../text/numbers';
 
@@ -18,7 +18,7 @@ const PAGES = {
 };
 
 export function navigationView(current: string): TemplateResult {
-  const isOperator = exchange.session?.scopes.includes('operator');
+  const isOperator = seesEverything();
   const link = (page: keyof typeof PAGES, isMinor = false): TemplateResult => {
     const [name, icon, ...others] = PAGES[page];
     return html`<a

@@ -4,6 +4,7 @@ import { customElement } from 'lit/decorators.js';
 import { reason } from '../state/api';
 import { exchange } from '../state/exchange';
 import { cashNotices } from './cash-notices';
+import { noteNotices } from './note-notices';
 import { reloadNotice } from '../parts/on-demand';
 import { orderNotices } from '../ticket/sent-orders';
 import { canStore } from '../state/storage';
@@ -81,7 +82,7 @@ export class PageNotices extends View {
   protected override render(): TemplateResult {
     return html`<div class="notices" role="status">
       ${delayNotice()}${reloadNotice()}${loginNotice()}${logoutNotice()}${orderNotices()}${moreNotices.map((view) => view())}
-      ${cashNotices()}
+      ${noteNotices()}${cashNotices()}
     </div>`;
   }
 }

@@ -11,7 +11,7 @@ import {
   changeView,
   isCancelled,
   isOver,
-  likeliestFirst,
+  leadingFirst,
   pictureView,
   priceText,
   sideName,
@@ -42,10 +42,10 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
   const path: Path = (more) => (name ? seriesPath(name, more) : eventPath(event.slug, more));
   // The order is that of the time of loading: rows must not move under a finger.
   const shown = (
-    event.match_markets?.length ? event.match_markets : likeliestFirst(event.markets).slice(0, ANSWERS_SHOWN)
+    event.match_markets?.length ? event.match_markets : leadingFirst(event.markets).slice(0, ANSWERS_SHOWN)
   ).map((market) => exchange.fresh((!name && exchange.markets.get(market.id)) || market));
   if (!name) exchange.learnResults(shown);
-  const others = (event.market_count ?? event.markets.length) - shown.length;
+  const others = (event.market_count ?? event.markets.length) - shown.length + event.lines.length;
   const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
   const results = resultsOf(event.name, withImpliedProposals(shown));
   const noteRead = (): void => {

@@ -29,9 +29,9 @@ const PAGE = 20;
 async function awaitingResult(): Promise<Card[]> {
   const { data } = await get<List<Happening>>('/v1/events?state=closed&periods=current&sort=closing&limit=100');
   return data.filter(
-    ({ series, markets }) =>
+    ({ series, markets, lines }) =>
       !series &&
-      withImpliedProposals(markets).some(
+      [...withImpliedProposals(markets), ...lines].some(
         ({ state, proposal }) => state === 'closed' && (!proposal || proposal.disputed),
       ),
   );

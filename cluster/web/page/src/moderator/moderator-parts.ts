@@ -57,10 +57,15 @@ export const moderatorBar = (): TemplateResult | string =>
     : '';
 
 /** Below an event's heading. `reload` reads the event again, past all caches. */
-export const moderatorActions = (event: Event, market: Market, reload: () => void): TemplateResult | string =>
-  isModerator()
-    ? tools(() => html`<question-tools .about=${event} .market=${market} @changed=${reload}></question-tools>`)
-    : '';
+export function moderatorActions(event: Event, market: Market, reload: () => void): TemplateResult | string {
+  if (!isModerator()) return '';
+  // The lines of a match are an event of their own.
+  const about: Event =
+    market.event === event.id
+      ? event
+      : { ...event, id: market.event, kind: 'independent', markets: event.lines, lines: [] };
+  return tools(() => html`<question-tools .about=${about} .market=${market} @changed=${reload}></question-tools>`);
+}
 
 /** Pages by the first part of their path. */
 export const moderatorPages: Record<string, () => TemplateResult | string> = {

@@ -108,6 +108,7 @@ export class QuestionTools extends View {
         <button @click=${() => go(again)}>Ask again</button>
         ${button('cancel')}
       </p>
+      ${this.about.lines.length ? html`<small>These buttons leave the match’s lines as they are. Choose a line to act on it.</small>` : ''}
       ${
         requests[0]
           ? html`<ul class="record">

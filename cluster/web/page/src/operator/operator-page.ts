@@ -2,11 +2,12 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, post, reason } from '../state/api';
 import type { List, Market, Outcome, Overview, Pause, Session } from '../state/contract';
-import { exchange } from '../state/exchange';
+import { exchange, seesEverything } from '../state/exchange';
 import { Loading } from '../parts/loading';
 import { answerOf, eventNameOf, sideName } from '../text/market-words';
 import { bytes, closing, count, dollars, fixed, when } from '../text/numbers';
 import './operator-revenue';
+import './operator-support';
 import { entitle } from '../frame/routes';
 import { View } from '../parts/view';
 
@@ -43,10 +44,6 @@ export class OperatorPage extends View {
     removeEventListener('hashchange', this.#opened);
   }
 
-  get #isOperator(): boolean {
-    return Boolean(exchange.session?.scopes.includes('operator'));
-  }
-
   /** The address that `quorumbook web login` prints ends with a token, which works once. */
   async #logIn(): Promise<void> {
     await exchange.loadSession().catch(() => undefined);
@@ -63,24 +60,30 @@ export class OperatorPage extends View {
   /** Asks again some time after the answers, which take longer while nodes are silent. */
   async #load(): Promise<void> {
     clearTimeout(this.#timer);
-    if (this.#isOperator) await Promise.all([this.#overview.start(), this.#markets.start()]);
+    if (seesEverything()) await Promise.all([this.#overview.start(), this.#markets.start()]);
     if (this.isConnected) this.#timer = setTimeout(() => this.#load(), EVERY_MS);
   }
 
   protected override render(): TemplateResult {
     entitle('Operator');
     if (!exchange.session) return html`<h1>Operator</h1>`;
-    if (!this.#isOperator) {
+    if (!seesEverything()) {
       return html`<h1>Operator</h1>
         <p role="alert">${this.trouble}</p>
-        <p>Run <code>quorumbook web login</code> on the exchange’s machine, and open the address that it prints.</p>`;
+        <p>Run <code>quorumbook web login</code> on the exchange’s machine, and open the address that it prints.</p>
+        <p>
+          With a key that has the role reader, run
+          <code>quorumbook --as KEY web login --url ${location.origin}</code> anywhere.
+        </p>`;
     }
     let hasHeading = false;
     const content = this.#overview.show((overview) => {
       hasHeading = true;
       return this.#view(overview);
     });
-    return html`${hasHeading ? '' : html`<h1>Operator</h1>`}${content}`;
+    // These stay while the overview fails, so that a search is not lost.
+    const reports = html`<operator-support></operator-support><operator-revenue></operator-revenue>`;
+    return html`${hasHeading ? '' : html`<h1>Operator</h1>`}${content}${exchange.status?.history ? reports : ''}`;
   }
 
   #view({
@@ -207,8 +210,7 @@ export class OperatorPage extends View {
               : html`<p class="empty">${challenge === null ? 'Unknown.' : 'All batches are final.'}</p>`
           }
         </section>
-      </div>
-      ${exchange.status?.history ? html`<operator-revenue></operator-revenue>` : ''}`;
+      </div>`;
   }
 
   /** A command, with a button that copies it. */

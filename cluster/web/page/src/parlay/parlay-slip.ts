@@ -107,6 +107,7 @@ export class ParlaySlip extends View {
           ${chosenLegs().map((leg) => this.#leg(leg))}
         </ul>
         <p class="bar combined"><b>${msg('Combined odds')}</b> <b>${price ? odds(price) : '–'}</b></p>
+        ${chosenLegs().some((leg) => marketOf(leg)?.line) ? html`<small>${msg('If one of these lines moves, you can no longer cash out this parlay.')}</small>` : ''}
         <div class="links own-odds">
           <span>${msg('A parlay has its own odds, which differ from those of single bets.')}</span>
           <share-button

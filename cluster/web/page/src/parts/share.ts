@@ -1,9 +1,12 @@
 import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
+import { exchange } from '../state/exchange';
+import { onDemand } from './on-demand';
 import { View } from './view';
 
 const COPIED_MS = 4_000;
+const EMBEDDABLE = /^\/(events|series)\//;
 
 /** Passes a link on with the device's own sheet, or else copies it, or else shows it. Plain http allows only that. */
 @customElement('share-button')
@@ -30,8 +33,16 @@ export class ShareButton extends View {
     }
   };
 
+  readonly #embed = (): void =>
+    void onDemand(import('./embed-dialog')).then(
+      ({ offerEmbeds }) => offerEmbeds(this.path, this.name),
+      () => undefined, // the page offers a reload
+    );
+
   protected override render(): TemplateResult {
+    const mayEmbed = EMBEDDABLE.test(this.path) && !exchange.status?.play?.members_only;
     return html`<button type="button" class="plain link" @click=${this.#share}>${msg('Share')}</button>
+      ${mayEmbed ? html`<button type="button" class="plain link" @click=${this.#embed}>${msg('Embed')}</button>` : ''}
       <small aria-live="polite">${this.outcome === 'copied' ? msg('Link copied') : ''}</small>
       ${this.outcome === 'shown' ? html`<input type="text" readonly aria-label=${msg('Link to copy')} .value=${location.origin + this.path} />` : ''}`;
   }

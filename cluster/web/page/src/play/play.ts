@@ -1,15 +1,14 @@
 // Play money: the notice on every page, and the way to joining, which is loaded on demand.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { exchange } from '../state/exchange';
+import { exchange, seesEverything } from '../state/exchange';
 import { playCurrency } from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { currentWallet, storedWallet } from '../wallet/wallet';
 
 /** Whether this visitor can still get the grant, or log in to an account that has had it. */
 export const mayJoin = (): boolean =>
-  Boolean(playCurrency && exchange.session && !exchange.session.account) &&
-  !exchange.session!.scopes.includes('operator');
+  Boolean(playCurrency && exchange.session && !exchange.session.account) && !seesEverything();
 
 export const hasStoredKey = (): boolean => Boolean(exchange.session?.address) && currentWallet() === storedWallet;
 

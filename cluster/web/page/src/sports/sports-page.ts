@@ -1,7 +1,8 @@
-import { msg } from '@lit/localize';
+import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { linesView } from '../event/lines';
 import { type MatchResult, resultsOf, statusView } from '../event/match';
 import { changeParameters, entitle, eventPath, parameter, parts } from '../frame/routes';
 import { CardList, type Cards } from '../front/card-list';
@@ -38,7 +39,12 @@ const marketsOf = (card: Card): CardMarket[] => (card.match_markets?.length ? ca
 const startOf = (card: Card): number => card.markets[0]?.starts_at ?? Infinity;
 const isPostponed = (card: Card): boolean => Boolean(card.markets[0]?.postponed);
 
-/** A match from a markets file may name no teams. It then has YES and NO, or its likeliest answers. */
+/** Answers side by side read as the sides of one bet, so they must be all answers, of which one wins. */
+const isOneBet = (card: Card): boolean =>
+  card.market_count === marketsOf(card).length &&
+  (card.market_count === 1 || card.markets[0]!.event_kind !== 'independent');
+
+/** A match from a markets file may name no teams. It then has YES and NO, or its answers. */
 function picksOf(card: Card): MatchResult[] {
   const markets = marketsOf(card).map((market) => exchange.fresh(market));
   const [market] = markets as [CardMarket];
@@ -164,7 +170,7 @@ export class SportsPage extends View {
         this.querySelector<BetSlip>('bet-slip')!.toggle(
           leg,
           market,
-          marketsOf(card).map(({ id }) => id),
+          [...marketsOf(card), ...card.lines].map(({ id }) => id),
         );
       return html`<button
         class="button ${look}"
@@ -183,7 +189,15 @@ export class SportsPage extends View {
           ${hasBegun || isOver(picks[0]!.market) ? statusView(picks[0]!.market, score) : hour(startOf(card))}
         </p>
       </header>
-      <div class="picks">${picks.map(pick)}</div>
+      <div>
+        <div class="picks">
+          ${isOneBet(card) ? picks.map(pick) : html`<a class="button" href=${eventPath(card.slug)}>${msg(str`Show all ${card.market_count} bets`)}</a>`}
+        </div>
+        ${linesView(
+          card.lines.map((line) => exchange.fresh(line)),
+          pick,
+        )}
+      </div>
     </li>`;
   }
 }

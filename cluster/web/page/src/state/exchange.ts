@@ -197,7 +197,8 @@ class Exchange {
     const wanted = [...new Set(numbers)].filter((id) => {
       const known = this.markets.get(id);
       const isDue = elapsed() >= (this.#askAgainAt.get(id) ?? 0);
-      return isDue && (!known || isOutdated(known, this.fresh(known)));
+      // A note can come at any time during a halt, and then no state changes.
+      return isDue && (!known || known.state === 'halted' || isOutdated(known, this.fresh(known)));
     });
     if (!wanted.length) return;
     for (const id of wanted) this.#askAgainAt.set(id, elapsed() + RELOAD_MS);
@@ -269,3 +270,7 @@ function changed(order: OpenOrder, event: OrderEvent): OpenOrder {
 }
 
 export const exchange = new Exchange();
+
+/** Whether the operator is logged in, or somebody with a reader's key. Neither has an account. */
+export const seesEverything = (): boolean =>
+  Boolean(exchange.session?.scopes.some((scope) => scope === 'operator' || scope === 'reader'));

@@ -2,6 +2,7 @@
 // Whatever is not recognised stays as it is.
 import { msg, str } from '@lit/localize';
 import { language } from './language';
+import { figure } from './numbers';
 
 type Form = [pattern: RegExp, translate: (...values: string[]) => string];
 
@@ -15,7 +16,11 @@ function translated(text: string, forms: Form[]): string {
 }
 
 const ANSWERS: Form[] = [[/^Draw$/, () => msg('Draw')]];
-const SERIES: Form[] = [[/^(.+) up or down, (.+)\?$/i, (what, times) => msg(str`${what} up or down, ${times}?`)]];
+const SERIES: Form[] = [
+  [/^Above ([\d,.]+)$/, (strike) => msg(str`Above ${figure(strike.replaceAll(',', ''))}`)],
+  [/^(.+) price at (.+)\?$/i, (what, time) => msg(str`${what} price at ${time}?`)],
+  [/^(.+) up or down, (.+)\?$/i, (what, times) => msg(str`${what} up or down, ${times}?`)],
+];
 
 export const generatedName = (name: string, isOfSeries: boolean): string =>
   translated(name, isOfSeries ? SERIES : ANSWERS);
@@ -51,6 +56,8 @@ const OUTCOMES: Form[] = [
   [/^the match is cancelled$/, () => msg('the match is cancelled')],
   [/^the match was not played by the deadline$/, () => msg('the match was not played by the deadline')],
   [/^the match ended in a draw$/, () => msg('the match ended in a draw')],
+  [/^the match was forfeited$/, () => msg('the match was forfeited')],
+  [/^the map was not completed$/, () => msg('the map was not completed')],
   [/^(.+) won$/, (team) => msg(str`${team} won`)],
 ];
 

@@ -9,11 +9,17 @@ import { isRefunded } from '../state/refunds';
 import { initialOf } from './visible-text';
 import { generatedName } from './generated';
 import { hasCents, odds } from './odds';
+import { lineName, lineSide, rangeName } from './line-words';
 
-/** YES and NO, Up and Down, or the teams of a match. */
-export const sideName = (market: Pick<Market, 'up_or_down' | 'sides'> | undefined, outcome: Outcome): string =>
-  market?.sides?.[outcome === 'yes' ? 0 : 1] ??
-  (market?.up_or_down ? { yes: msg('Up'), no: msg('Down') }[outcome] : { yes: msg('YES'), no: msg('NO') }[outcome]);
+/** YES and NO, Up and Down, the teams of a match, or the sides of a line. */
+export function sideName(
+  market: (Pick<Market, 'up_or_down' | 'sides'> & Partial<Pick<Market, 'line'>>) | undefined,
+  outcome: Outcome,
+): string {
+  if (market?.line) return lineSide(market.line, outcome);
+  const usual = market?.up_or_down ? { yes: msg('Up'), no: msg('Down') } : { yes: msg('YES'), no: msg('NO') };
+  return market?.sides?.[outcome === 'yes' ? 0 : 1] ?? usual[outcome];
+}
 
 export const otherSide = (outcome: Outcome): Outcome => (outcome === 'yes' ? 'no' : 'yes');
 
@@ -24,8 +30,13 @@ export function betName(market: Market, outcome: Outcome): string {
 }
 
 /** The name of an event or a market, with its times in the visitor's zone, and in their language if it is generated. */
-export const nameOf = ({ name, series }: Pick<Card, 'name' | 'series'>): string =>
-  generatedName(localTitle(name, series), Boolean(series));
+export const nameOf = ({
+  name,
+  series,
+  line,
+  range,
+}: Pick<Card, 'name' | 'series'> & Partial<Pick<Market, 'line' | 'range'>>): string =>
+  line ? lineName(line) : range ? rangeName(range) : generatedName(localTitle(name, series), Boolean(series));
 
 /** Of an event with one market, the title is whichever name is a question. */
 export const titleOf = (event: Card): string =>
@@ -80,6 +91,16 @@ export function likeliestFirst<T extends CardMarket>(markets: T[]): T[] {
   return markets.slice().sort((a, b) => rank(b) - rank(a));
 }
 
+/** An event's own markets, and the lines of its match. */
+export const allMarkets = <T>({ markets, lines }: { markets: T[]; lines: T[] }): T[] => [...markets, ...lines];
+
+/** Strikes by their distance from an even chance, and other markets as `likeliestFirst` has them. */
+export function leadingFirst<T extends CardMarket>(markets: T[]): T[] {
+  const distance = (market: T): number => Math.abs(Number(chanceOf(market)) - 0.5);
+  const areStrikes = markets.every((market) => market.series && market.event_kind === 'independent' && !isOver(market));
+  return areStrikes ? markets.slice().sort((a, b) => distance(a) - distance(b)) : likeliestFirst(markets);
+}
+
 /** What a share costs now: what sellers ask. */
 export const ask = ({ bid, ask: offer }: Pick<Ticker, 'bid' | 'ask'>, outcome: Outcome): string | null =>
   outcome === 'yes' ? offer : bid && complement(bid);
@@ -118,7 +139,8 @@ export const isOver = ({ state }: CardMarket): boolean => ['closed', 'resolved',
 
 /** Whether a market must be loaded again. Tickers have its state, but no times, proposal or result. */
 export const isOutdated = (loaded: Market, fresh: Market): boolean =>
-  isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null);
+  (fresh.state === 'halted' && loaded.state !== 'halted') || // it may have got a note
+  (isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null));
 
 /** The side that a result pays in full, if any. */
 export const winnerOf = (result: string | null): Outcome | undefined =>

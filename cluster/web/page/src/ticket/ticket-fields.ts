@@ -17,6 +17,7 @@ import { hasRealMoney } from '../wallet/wallet';
 import { translatable } from '../text/translatable';
 import { language, withMarkup } from '../text/language';
 import { live } from 'lit/directives/live.js';
+import { lineCondition } from '../text/line-words';
 import { limitOdds, odds } from '../text/odds';
 import '../portfolio/open-orders';
 
@@ -38,22 +39,23 @@ export function sidesField(
       ? results
       : (['yes', 'no'] as const).map((each) => ({ name: sideName(market, each), market, outcome: each, look: each }));
   return html`<fieldset class="sides" ?data-three=${choices.length === 3}>
-    <legend class="hidden">${msg('Your answer')}</legend>
-    ${choices.map(
-      (one) =>
-        html`<label class=${one.outcome}
-          ><input
-            type="radio"
-            name="outcome"
-            .checked=${live(one.market.id === market.id && one.outcome === outcome)}
-            @change=${() => choose(one.market.id, one.outcome)}
-          /><span>${one.name}</span
-          ><b class="live"
-            >${hasPrices ? offerText(one.market, one.outcome, side) : priceText(one.market, one.outcome)}</b
-          ></label
-        >`,
-    )}
-  </fieldset>`;
+      <legend class="hidden">${msg('Your answer')}</legend>
+      ${choices.map(
+        (one) =>
+          html`<label class=${one.outcome}
+            ><input
+              type="radio"
+              name="outcome"
+              .checked=${live(one.market.id === market.id && one.outcome === outcome)}
+              @change=${() => choose(one.market.id, one.outcome)}
+            /><span>${one.name}</span
+            ><b class="live"
+              >${hasPrices ? offerText(one.market, one.outcome, side) : priceText(one.market, one.outcome)}</b
+            ></label
+          >`,
+      )}
+    </fieldset>
+    ${market.line && side === 'buy' ? html`<p class="soft condition">${lineCondition(market.line, outcome)}</p>` : ''}`;
 }
 
 /** The usual amounts, and the most that is possible. Without `most`, that is not known. */

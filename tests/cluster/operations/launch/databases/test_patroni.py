@@ -28,7 +28,7 @@ from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(1_800)]
 
-PAGE: Final = (ROOT / "docs/exchange/database.md").read_text()
+PAGE: Final = (ROOT / "docs/operate/database.md").read_text()
 PASSWORD: Final = "p@ss/w%rd #1"  # noqa: S105 - with characters that an address must escape
 
 

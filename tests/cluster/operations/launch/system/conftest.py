@@ -1,4 +1,4 @@
-"""A server in a folder, as 0.7.0 has left it, with a script in the place of systemctl."""
+"""A server in a folder, with old settings, with a script in the place of systemctl."""
 
 import os
 from pathlib import Path
@@ -11,10 +11,9 @@ from quorumbook.cluster.operations.launch.system import settings, units
 from quorumbook.cluster.operations.launch.system.findings import server_findings
 from quorumbook.cluster.operations.launch.upkeep.reporter import read_status
 from quorumbook.cluster.operations.launch.upkeep.syncing import sync
-from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB
 from quorumbook.cluster.operations.machines.server_settings import (
-    prometheus_settings,
-    proxy_settings,
+    prometheus_files,
+    proxy_files,
 )
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, read_exchange
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
@@ -56,14 +55,15 @@ class Server(FolderMachine):
         self.url = f"https://trade.example:{self.site_port}"
         text = EXAMPLE.replace("192.0.2.", "127.0.0.").replace("https://trade.example", self.url)
         web = Endpoint(HOST, self.base_port + 100)
-        jobs = prometheus_settings({"quorumbook-web": [web]}).replace(ALERTMANAGER_JOB, "")
+        jobs = prometheus_files({"quorumbook-web": [str(web)]})
+        proxy = proxy_files(self.url, [web], has_certificate=False)
         for name, content in {
             "etc/quorumbook/exchange.toml": f"base_port = {self.base_port}\n{text}",
             "etc/quorumbook/host": HOST,
             "etc/quorumbook/units": "quorumbook-signer\nquorumbook-resolver@2\n",
             "etc/quorumbook/resolver-2.env": f"METRICS={HOST}:{self.base_port + 24}\n",
-            "etc/caddy/Caddyfile": proxy_settings(self.url, [web], has_certificate=False),
-            "etc/prometheus/prometheus.yml": jobs,
+            **{f"etc/caddy/{name}": content for name, content in proxy.items()},
+            **{f"etc/prometheus/{name}": content for name, content in jobs.items()},
             "etc/prometheus/alerts.yml": OLD_RULES,
             "opt/quorumbook-releases/old/config/monitoring/alerts.yml": OLD_RULES,
             "etc/default/prometheus-alertmanager": 'ARGS=""\n',

@@ -1,17 +1,28 @@
 """`machine sync` installs a release's settings, and `doctor` notices old ones and stopped units."""
 
+import json
 import shutil
 from contextlib import ExitStack
 
 import pytest
 
 from quorumbook.cluster.operations.launch.machine import ALERTMANAGER
+from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.system.units import HAS_SERVED
+from quorumbook.cluster.operations.launch.updating.servers import Servers
 from quorumbook.cluster.operations.launch.upkeep.readiness import servers_obstacles
 from quorumbook.cluster.operations.launch.upkeep.reporter import STATUS, Reporter, read_status
+from quorumbook.cluster.operations.machines.generated import ALERTMANAGER_JOB, job_entry
+from quorumbook.cluster.operations.machines.plan import Needs
+from quorumbook.cluster.operations.machines.server_settings import (
+    TARGETS,
+    WEB_PROCESSES,
+    proxy_files,
+)
 from quorumbook.cluster.operations.machines.units import REPORTER
 from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.runtime.service.health import serve
+from quorumbook.config import Endpoint
 from tests.cluster.operations.launch.system.conftest import HOST, OLD_RULES, Server
 from tests.support.monitoring.rule_file import RULES
 
@@ -24,6 +35,15 @@ PACKAGED = {
 }
 
 
+def test_unit_with_a_removed_option_is_rewritten(server: Server) -> None:
+    unit = server.root / "etc/systemd/system/quorumbook-claimer.service.d/own.conf"
+    unit.parent.mkdir(parents=True)
+    unit.write_text("ExecStart=/opt/quorumbook/.venv/bin/quorumbook settlement claimer --key k\n")
+
+    assert server.sync() == set()
+    assert unit.read_text().endswith("settlement claimer --wallet k\n")
+
+
 def test_old_server_gets_the_releases_settings_once(server: Server) -> None:
     before = server.findings()["server settings"]
     assert before.status == "error"
@@ -34,14 +54,12 @@ def test_old_server_gets_the_releases_settings_once(server: Server) -> None:
     etc = server.root / "etc"
     assert (etc / "prometheus/alerts.yml").read_text() == RULES.read_text()
     assert (etc / "prometheus/alerts.yml.before").read_text() == OLD_RULES
-    assert "127.0.0.1:9093" in (etc / "prometheus/prometheus.yml").read_text().split("scrape_c")[1]
-    assert f"\nQUORUMBOOK_URL={server.url}\n" in (etc / "quorumbook/resolver-2.env").read_text()
     for name in ("caddy", "prometheus", "prometheus-alertmanager", "postgresql@"):
         assert (
             "\nRestart=" in (etc / f"systemd/system/{name}.service.d/quorumbook.conf").read_text()
         )
     assert "^quorumbook-" in (etc / "needrestart/conf.d/quorumbook.conf").read_text()
-    restarted = ["prometheus", "prometheus-alertmanager", "quorumbook-resolver@2"]
+    restarted = ["prometheus", "prometheus-alertmanager"]
     assert server.take_calls() == ["daemon-reload", *restarted]
     assert server.findings()["server settings"].status == "ok"
     server.output.clear()
@@ -87,12 +105,17 @@ def test_files_that_a_package_has_replaced_come_back_with_their_edits(server: Se
     assert server.take_calls() == restarted
 
 
-def test_proxy_follows_the_public_file_unless_it_was_edited(server: Server) -> None:
+def test_proxy_follows_the_public_file_and_an_edited_caddyfile_stays(server: Server) -> None:
     server.sync()
     public, caddyfile = server.settings / "exchange.toml", server.root / "etc/caddy/Caddyfile"
+    behind_cdn = "\ttrusted_proxies 203.0.113.0/24\n\tlb_policy"
+    caddyfile.write_text(edited := caddyfile.read_text().replace("\tlb_policy", behind_cdn))
     public.write_text(public.read_text().replace('"127.0.0.4"', '"127.0.0.4", "127.0.0.5"'))
+    server.take_calls()
     server.sync()
-    assert f" 127.0.0.5:{server.base_port + 101}\n" in caddyfile.read_text()
+    addresses = caddyfile.with_name(WEB_PROCESSES).read_text()
+    assert addresses.endswith(f" 127.0.0.5:{server.base_port + 101}\n")
+    assert (caddyfile.read_text(), server.take_calls()) == (edited, ["try-reload-or-restart caddy"])
 
     caddyfile.write_text(closed := PACKAGED["etc/caddy/Caddyfile"].replace(":80", server.url))
     server.sync()
@@ -100,6 +123,50 @@ def test_proxy_follows_the_public_file_unless_it_was_edited(server: Server) -> N
     assert server.findings()["caddy"].status == "ok"  # It may be behind a tunnel.
     (server.progress / HAS_SERVED).touch()
     assert "no TLS connection" in server.findings()["caddy"].found
+
+
+def change(server: Server, old: Needs, new: Needs) -> str:
+    """Take a change of the hosts, and return its warnings."""
+    server.output.clear()
+    person = Person({}, server.output.append, str, server.root)
+    Servers(server, person, old, new, b"").write(server.file)
+    return " ".join(server.output)
+
+
+@pytest.mark.parametrize("is_released", [False, True])
+@pytest.mark.parametrize("own_job", ["", job_entry("mine", ["127.0.0.1:9100"])])
+def test_new_targets_reach_prometheus_and_its_edited_settings_stay(
+    server: Server, own_job: str, *, is_released: bool
+) -> None:
+    file = server.root / "etc/prometheus/prometheus.yml"
+    old, new = ({"quorumbook-web": [f"{host}:7500"]} for host in (HOST, "127.0.0.5"))
+    text = generated = file.read_text()
+    if is_released:  # 0.8.0 has the targets in this file.
+        head, mark, _ = text.partition("scrape_configs:\n")
+        text = head + mark + ALERTMANAGER_JOB + job_entry("quorumbook-web", old["quorumbook-web"])
+    file.write_text(text + own_job)
+
+    warnings = change(server, Needs(jobs=old), Needs(jobs=new))
+
+    assert json.loads(file.with_name(TARGETS).read_text()) == [
+        {"labels": {"job": "quorumbook-web"}, "targets": ["127.0.0.5:7500"]}
+    ]
+    assert file.read_text() == (text + own_job if own_job else generated)
+    assert ("does not follow changes" in warnings) == (is_released and bool(own_job))
+
+
+def test_change_that_an_edited_caddyfile_cannot_follow_is_named(server: Server) -> None:
+    def needs(url: str, port: int) -> Needs:
+        return Needs(proxy=proxy_files(url, [Endpoint(HOST, port)], has_certificate=False))
+
+    server.sync()
+    file, old = server.root / "etc/caddy/Caddyfile", needs(server.url, 1)
+    assert "edited" not in change(server, old, needs("https://new.example", 2))
+    file.write_text(f"{file.read_text()}# Mine.\n")
+    assert "edited" not in change(server, old, needs(server.url, 2))
+    assert "does not follow" in change(server, old, needs("https://new.example", 1))
+    file.write_text(f"{server.url} {{\n\treverse_proxy {HOST}:1\n}}\n")
+    assert "does not follow" in change(server, old, needs(server.url, 2))
 
 
 def test_reformatted_rules_are_replaced_only_if_none_is_lost(server: Server) -> None:

@@ -11,6 +11,7 @@ import pytest
 from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.cluster.runtime.catalogue.parlay_legs import Offer
 from quorumbook.cluster.services.markets.maker.house import house
+from quorumbook.cluster.services.markets.maker.house.cash import CashError
 from quorumbook.cluster.services.markets.maker.house.status import HouseStatus
 from quorumbook.cluster.services.markets.maker.leg_values import LegValue
 from quorumbook.cluster.services.markets.sports.odds_board import FairValue
@@ -126,8 +127,9 @@ class ScriptedHouse:
         """Keep what a publisher would ask for the offer."""
         self.offer = current
 
-    async def _move_cash(self, *_: object) -> str:
-        return self.cash_trouble
+    async def _move_cash(self, *_: object) -> None:
+        if self.cash_trouble:
+            raise CashError(self.cash_trouble)
 
     async def _accept(self, *_: int, account: int) -> None:
         assert account == HOUSE

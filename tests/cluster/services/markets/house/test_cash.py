@@ -7,7 +7,7 @@ import pytest
 
 from quorumbook.client import Client
 from quorumbook.cluster.services.markets.maker.house import cash
-from quorumbook.cluster.services.markets.maker.house.cash import move_cash, moved_cash
+from quorumbook.cluster.services.markets.maker.house.cash import CashError, move_cash, moved_cash
 from quorumbook.cluster.services.markets.sports.parlay_settings import USDC_MAX
 from quorumbook.node.domain.terms import Intent, Scope
 from tests.support.markets import USDC
@@ -26,7 +26,7 @@ class Maker:
 
     async def move(self, wanted: int) -> tuple[int, int, int]:
         """Move cash. Return the house's cash, the number of transfers, and their total."""
-        assert await move_cash(self.client, HOUSE, wanted) == ""
+        await move_cash(self.client, HOUSE, wanted)
         house = self.node.venue.account(HOUSE)
         assert house is not None
         return house.cash_free, *await moved_cash(self.client)
@@ -86,11 +86,14 @@ async def test_largest_setting_does_not_spill_into_the_count(node: SingleNode) -
 async def test_cash_that_cannot_be_moved_is_reported(node: SingleNode) -> None:
     async with maker_at(node) as maker:
         client = maker.client
-        assert "deposit 10,001" in await move_cash(client, HOUSE, 10_001 * USDC)
+        with pytest.raises(CashError, match="deposit 10,001"):
+            await move_cash(client, HOUSE, 10_001 * USDC)
         await maker.move(USDC)
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(cash, "_TRANSFERS_MAX", 1)
             await maker.move(2 * USDC)
-            assert "by hand" in await move_cash(client, HOUSE, 3 * USDC)
+            with pytest.raises(CashError, match="by hand"):
+                await move_cash(client, HOUSE, 3 * USDC)
         await maker.operator.accounts.activate_kill_switch(Scope.ACCOUNT, MAKER)
-        assert "cannot be moved" in await move_cash(client, HOUSE, 3 * USDC)
+        with pytest.raises(CashError, match="cannot be moved"):
+            await move_cash(client, HOUSE, 3 * USDC)

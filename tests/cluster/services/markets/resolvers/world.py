@@ -88,6 +88,7 @@ class World:
         self._database = database
         self.catalogue = ending.enter_context(closing(CatalogueAccess(database)))
         self._running: dict[SigningKey, asyncio.Task[None]] = {}
+        self._schedulers: list[asyncio.Task[None]] = []
         self.url = ""
         self.chain = Chain()
         self.answer: Callable[[web.Request], object] = lambda _: {}
@@ -184,8 +185,13 @@ class World:
     def scheduler(self, file: MarketsFile) -> Scheduler:
         """Start a scheduler."""
         one = Scheduler(file, lambda: self.exchange.client(_CREATOR), self.catalogue)
-        self._start(one.run())
+        self._schedulers.append(self._start(one.run()))
         return one
+
+    async def stop_schedulers(self) -> None:
+        """Stop those that `scheduler` has started."""
+        while self._schedulers:
+            await self.exchange.stop(self._schedulers.pop())
 
     def _start(self, work: Any) -> asyncio.Task[None]:
         task = self.exchange.start(work)

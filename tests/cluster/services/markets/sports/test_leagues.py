@@ -107,8 +107,8 @@ async def test_football_example_sends_each_key_to_its_own_provider_and_names_a_b
         assert "9z9z" not in str(failure.value)
     monkeypatch.setenv("QUORUMBOOK_FEED_ODDS_API", key)
     (pairing,) = await current_pairings(table)
-    assert pairing.line is not None
-    assert (pairing.doubt, pairing.line.chances) == ("", (0.5, 0.25))
+    assert pairing.odds is not None
+    assert (pairing.doubt, pairing.odds.chances) == ("", (0.5, 0.25))
 
 
 @pytest.mark.parametrize(

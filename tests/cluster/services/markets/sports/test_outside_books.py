@@ -13,8 +13,8 @@ from aiohttp import web
 from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.services.markets.resolvers.sources import Sources
+from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
-from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
 from quorumbook.cluster.services.markets.sports.outside_books import OutsideBooks
 from tests.cluster.services.markets.house.running_house import RunningHouse
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
@@ -60,8 +60,8 @@ def book(bids: dict[str, int], asks: dict[str, int], stamp: float = BEGINS) -> d
 def test_book_gives_the_middle_at_its_depth_or_a_reason(given: object, outcome: object) -> None:
     odds = read_markets_file(SHIPPED).matches[0].odds
     assert odds is not None
-    (line,) = read_lines([document({"markets": [MARKET | {"gameStartTime": at(9)}]})], odds)
-    line = OutsideBooks(Sources(), odds).line_with(line, document(given), BEGINS * 10**9)
+    (line,) = read_odds([document({"markets": [MARKET | {"gameStartTime": at(9)}]})], odds)
+    line = OutsideBooks(Sources(), odds).with_book(line, document(given), BEGINS * 10**9)
     assert str(outcome) in line.fault if isinstance(outcome, str) else line.chances[0] == outcome
 
 
@@ -86,7 +86,7 @@ def test_book_of_version_2_is_under_its_position_and_a_twin_counts_once() -> Non
         ([second, first], [TOKEN]),
         ([second, first | {"gameStartTime": at(99_999)}], ["901", TOKEN]),
     ):
-        assert [line.token for line in read_lines([document({"markets": listed})], odds)] == tokens
+        assert [line.token for line in read_odds([document({"markets": listed})], odds)] == tokens
 
 
 def test_twin_with_odds_is_preferred() -> None:
@@ -94,7 +94,7 @@ def test_twin_with_odds_is_preferred() -> None:
     assert odds is not None
     empty = MARKET | {"gameStartTime": at(9), "outcomePrices": '["0.5", "0.5"]'}
     quoted = {"version": "v2", "outcomePrices": '["0.7", "0.3"]', "bestBid": 0.69, "bestAsk": 0.71}
-    (line,) = read_lines([document({"markets": [empty, empty | quoted]})], odds)
+    (line,) = read_odds([document({"markets": [empty, empty | quoted]})], odds)
     assert line.chances == pytest.approx((0.7, 0.3))
 
 
@@ -137,7 +137,7 @@ async def test_recorded_books_give_their_middle_or_no_odds(world: World) -> None
     ]
     # The answer has another order than the question, and leaves out a market that has ended.
     world.answer = lambda _: [ONE_SIDED | {"asset_id": "2"}, DEEP | {"asset_id": "1"}]
-    lines, books = read_lines([document({"markets": listed})], odds), OutsideBooks(Sources(), odds)
+    lines, books = read_odds([document({"markets": listed})], odds), OutsideBooks(Sources(), odds)
     wanted = {one.token for one in lines}
     deep, one_sided, ended = await books.priced(lines, wanted, time.time_ns(), AnswerNotes())
     assert (deep.fault, deep.chances, deep.width) == ("", (0.075, 0.925), 0.01)
@@ -149,11 +149,11 @@ async def test_recorded_books_give_their_middle_or_no_odds(world: World) -> None
 def test_older_copy_of_a_book_gives_no_odds_before_the_match() -> None:
     odds = read_markets_file(SHIPPED).matches[0].odds
     assert odds is not None
-    (line,) = read_lines([document({"markets": [MARKET | {"gameStartTime": at(900)}]})], odds)
+    (line,) = read_odds([document({"markets": [MARKET | {"gameStartTime": at(900)}]})], odds)
     books, are_old = OutsideBooks(Sources(), odds), []
     for second, stamp in enumerate((-10, -60, -30, -10, 86_400, 5)):
         given = document(book({"0.29": 300}, {"0.31": 300}, BEGINS + stamp))
-        are_old.append("older" in books.line_with(line, given, (BEGINS + second) * 10**9).fault)
+        are_old.append("older" in books.with_book(line, given, (BEGINS + second) * 10**9).fault)
     assert are_old == [False, True, True, False, False, False]
 
 
@@ -186,8 +186,8 @@ async def test_quotes_follow_the_book_into_the_match_and_parlays_end_at_its_star
         assert await best(world, second) == [6_800, 7_200]
         assert house.offer.legs[1].yes_price == 7_384
     (pairing,) = await current_pairings(world.file(text).matches[0])
-    assert pairing.line is not None
-    assert (pairing.doubt, pairing.line.chances) == ("", (0.7, 0.3))
+    assert pairing.odds is not None
+    assert (pairing.doubt, pairing.odds.chances) == ("", (0.7, 0.3))
     await world.until(25)
     match["state"], source["size"] = "live", lambda: 300 + int(now())
     await world.until(29)

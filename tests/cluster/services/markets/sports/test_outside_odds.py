@@ -11,8 +11,8 @@ from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.services.markets.model import MarketsFileError
 from quorumbook.cluster.services.markets.resolvers.json_fields import read_document
 from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
-from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
@@ -45,7 +45,7 @@ class Board:
             found = read_fixtures(document(games), self.table.provider)
             self.board.take_fixtures({one.id: one for one in found}, now_ns)
         if odds is not None:
-            self.board.take_lines(read_lines([document(odds)], self.table.odds), now_ns)
+            self.board.take_odds(read_odds([document(odds)], self.table.odds), now_ns)
         values = (self.board.fair_value(one, now_ns) for one in self.matches)
         return [(one.price, one.spread) for one in values if one]
 
@@ -174,7 +174,7 @@ def test_shipped_odds_read_their_sources_shape(
     odds = read_markets_file(EXAMPLES / f"{example}.toml").matches[0].odds
     assert odds is not None
     page = {odds.provider.list_pointer[1:]: [entry]} if odds.provider.list_pointer else [entry]
-    assert [one.chances for one in read_lines([document(page)], odds)] == chances
+    assert [one.chances for one in read_odds([document(page)], odds)] == chances
 
 
 @pytest.mark.parametrize(

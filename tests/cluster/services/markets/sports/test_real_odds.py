@@ -15,9 +15,9 @@ from quorumbook.cluster.services.markets.maker.spreads import Stake
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
 from quorumbook.cluster.services.markets.model import MarketsFileError
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
+from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.odds_board import FairValue
 from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
-from quorumbook.cluster.services.markets.sports.odds_lines import read_lines
 from quorumbook.cluster.services.markets.sports.odds_quotes import odds_changes
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
@@ -41,7 +41,7 @@ def paired(matches: list[list[str]], line: list[str]) -> list[bool]:
     board = Board()
     games = [game(number, 100, teams=teams) for number, teams in enumerate(matches, 1)]
     board.at(0, games, [game(9, 100, teams=line[::-1], odds=FAVOURITE[::-1])])
-    lines = [one.line for one in board.board.pairings.values()]
+    lines = [one.odds for one in board.board.pairings.values()]
     assert all(one.chances == pytest.approx((0.75, 0.25)) for one in lines if one)
     return [one is not None for one in lines]
 
@@ -148,7 +148,7 @@ def test_espns_own_american_odds_are_read(home: object, away: object, chance: fl
         "date": at(0),
         "competitions": [{"odds": [{"moneyline": prices}], "competitors": teams}],
     }
-    (line,) = read_lines([document({"events": [event]})], odds)
+    (line,) = read_odds([document({"events": [event]})], odds)
     assert (round(line.chances[0], 4) if line.chances else None) == chance
 
 
@@ -159,8 +159,8 @@ def is_quoted(
     assert board.table.odds is not None
     board.at(second, [game(1, 100, state=state, score=[0, 0]) if state else game(1, 100)])
     (notes := AnswerNotes()).take(headers)
-    lines = read_lines([document([game(1, 100, odds=odds)])], board.table.odds)
-    board.board.take_lines(lines, (BEGINS + second) * 10**9, notes)
+    lines = read_odds([document([game(1, 100, odds=odds)])], board.table.odds)
+    board.board.take_odds(lines, (BEGINS + second) * 10**9, notes)
     return bool(board.at(second))
 
 

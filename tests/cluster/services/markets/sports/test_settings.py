@@ -15,7 +15,7 @@ from tests.support.markets import USDC, file_of
 from tests.support.paths import ROOT
 from tests.support.sports import EXAMPLES
 
-MANUAL = (ROOT / "docs/exchange/matches.md").read_text().split("```toml\n")[1].split("```")[0]
+MANUAL = (ROOT / "docs/markets/sports.md").read_text().split("```toml\n")[1].split("```")[0]
 ENTRY = {
     "id": 7,
     "start": "2027-01-01T15:00:00+01:00",
@@ -34,7 +34,7 @@ def fixture(text: str = MANUAL, **fields: object) -> Fixture:
 def test_shipped_files_are_valid() -> None:
     files = [read_markets_file(EXAMPLES / f"{one}.toml") for one in ("football", "esports", "espn")]
     assert not any(one.notes for one in files)
-    assert [cash_needed(one) // USDC for one in files] == [52_500, 10_000, 16_800]
+    assert [cash_needed(one) // USDC for one in files] == [87_500, 40_000, 28_000]
 
 
 @pytest.mark.parametrize(

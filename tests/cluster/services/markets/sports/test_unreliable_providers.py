@@ -16,9 +16,9 @@ from quorumbook.cluster.services.markets.scheduler import Scheduler
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
 from quorumbook.cluster.services.markets.sports.second_provider import SecondProvider
 from quorumbook.node.domain.terms import Intent, MarketState
-from tests.benchmarks.recorded_matches import read_recording, replay
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
+from tests.cluster.services.markets.sports.recorded_matches import read_recording, replay
 from tests.cluster.services.markets.sports.test_matches import (  # noqa: F401 - `_tokens` is a fixture
     AWAY,
     FOOTBALL,

@@ -203,7 +203,7 @@ def test_agent_places_and_cashes_out_with_its_owners_consent(site: Bookmaker) ->
 
 @needs_clients
 def test_typescript_example_runs(site: Bookmaker, package: Path, project: Path) -> None:
-    page = (ROOT / "docs/traders/parlays.md").read_text()
+    page = (ROOT / "docs/traders/web-api.md").read_text().partition("### A parlay in TypeScript")[2]
     (text,) = re.findall(r"```ts\n(.*?)```", page, re.DOTALL)
     program = compile_program(package, project, text.replace("http://127.0.0.1:7500", site.url))
     name, secret = new_program(site.user()).key or ("", "")

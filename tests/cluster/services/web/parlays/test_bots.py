@@ -104,9 +104,9 @@ def test_polymarket_routes_name_the_teams_and_serve_another_exchange_as_odds(
     file.write_text(own + SECOND_SOURCE.replace("URL", site.url))
     pairings = asyncio.run(current_pairings(read_markets_file(file).matches[0]))
     first = pairings[0]
-    assert first.line is not None
-    assert (first.doubt, first.line.fault) == ("", "")
-    assert first.line.chances[0] == pytest.approx(0.5, abs=0.03)
+    assert first.odds is not None
+    assert (first.doubt, first.odds.fault) == ("", "")
+    assert first.odds.chances[0] == pytest.approx(0.5, abs=0.03)
 
 
 def test_maker_follows_the_books_of_another_exchange_into_the_match(

@@ -1,0 +1,136 @@
+"""An action is all that one person signs at once: commands, and the texts behind their hashes."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Final, NamedTuple
+
+from blake3 import blake3
+
+from quorumbook.client.record_types.key_records import VoteRecord
+from quorumbook.client.record_types.records import MarketRecord
+from quorumbook.cluster.runtime.parsing.joiners import without_joiners
+from quorumbook.cluster.runtime.venue.results import void_prices_of
+from quorumbook.cluster.runtime.venue.votes import ID_MASK, fields_of, id_text, number_in
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.questions import Question
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.event_results import listed_markets, winner_places
+from quorumbook.node.domain.terms import MarketState, PauseScope, Scope
+from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.protocol.command_frames import CommandFrames
+
+TEXT_MAX: Final = 20_000
+_WITH_PRICE: Final = frozenset({commands.PROPOSE, commands.DECIDE, commands.MARKET_RESOLVE})
+
+
+class Command(NamedTuple):
+    """A command as a vote stores it. Two people agree by sending the same bytes."""
+
+    kind: int
+    body: bytes
+
+    @classmethod
+    def of(cls, write: Callable[[CommandFrames], None]) -> "Command":
+        """Return the command that `write` puts into a frame."""
+        frames = CommandFrames(1)
+        write(frames)
+        frame = frames.take()
+        return cls(number_in(frame[commands.FRAME_TYPE :][:2]), frame[commands.COMMAND_BODY :])
+
+    @classmethod
+    def voted(cls, vote: VoteRecord) -> "Command":
+        """Return the command of a vote."""
+        return cls(vote.command, vote.body[: vote.length])
+
+    @property
+    def fields(self) -> dict[str, bytes]:
+        """The bytes of each field, by name."""
+        return fields_of(self.kind, self.body)
+
+    def number(self, field: str) -> int:
+        """Return the value of a field; 0 if the command has no such field."""
+        return number_in(self.fields.get(field, b""))
+
+    @property
+    def market(self) -> int:
+        """The one market that it names, or 0."""
+        if "scope" not in self.fields:
+            return self.number("market")
+        scope = PauseScope.MARKET if self.kind == commands.PAUSE else Scope.MARKET
+        return self.number("subject") * (self.number("scope") == scope)
+
+    async def event(self, office: Office) -> int:
+        """Return the event that it is about, or 0."""
+        if self.kind == commands.PAUSE and self.number("scope") == PauseScope.EVENT:
+            return self.number("subject")
+        if "event" in self.fields or self.market <= 0:
+            return self.number("event")
+        market = await office.queries.market(self.market)
+        return market.event if market else 0
+
+    def prices(self, question: Question) -> dict[int, int]:
+        """Return the result that it gives each market; none if it does not fit the event."""
+        numbers = [market.number for market in question.unsettled]
+        if self.kind in _WITH_PRICE and self.market in question.markets:
+            price = self.number("price")
+            wins_event = question.event.exclusive and price == PRICE_SCALE
+            return dict.fromkeys(numbers if wins_event else (), 0) | {self.market: price}
+        if self.kind == commands.EVENT_RESOLVE and self.number("winner") in numbers:
+            return dict.fromkeys(numbers, 0) | {self.number("winner"): PRICE_SCALE}
+        if self.kind == commands.MARKETS_PROPOSE:
+            listed = listed_markets(self.fields["markets"])
+            return dict.fromkeys(listed, self.number("price")) if {*listed} <= {*numbers} else {}
+        if self.kind != commands.EVENT_PROPOSE:
+            return {}
+        seen = (self.number("unsettled"), self.number("last_market"))
+        places = set(winner_places(self.fields["winners"]))
+        if seen != (len(numbers), max(numbers, default=0)) or max(places, default=0) >= seen[0]:
+            return {}
+        if self.number("voids"):
+            return void_prices_of(question.event, question.unsettled)
+        return {number: PRICE_SCALE * (place in places) for place, number in enumerate(numbers)}
+
+    @property
+    def withdrawn(self) -> list[int]:
+        """The outcomes whose elimination it takes back."""
+        return listed_markets(self.fields.get("withdrawn", b""))
+
+
+@dataclass(frozen=True, slots=True)
+class Action:
+    """What a plan returns. It has no commands if everything is as wanted already."""
+
+    commands: tuple[Command, ...]
+    precautions: tuple[Command, ...] = ()
+    """The halts and disputes that one person sends at once, if the commands will have to wait."""
+    evidence: str = ""
+    """Of a result or a dispute. The first person has the text, and the second reads it back."""
+    note: str = ""
+    has_staff_vote: bool = False
+
+    @property
+    def id(self) -> str:
+        """What people type to confirm it. It covers every byte of every command."""
+        content = b"".join(bytes([kind]) + body for kind, body in sorted(self.commands))
+        return id_text(int.from_bytes(blake3(content).digest(8)) & ID_MASK)
+
+
+def about_market(kind: int, market: int) -> Command:
+    """Return the command that opens, halts or closes a market."""
+    return Command.of(lambda frames: frames.lifecycle(kind, market, 0))
+
+
+def halts(markets: Iterable[MarketRecord]) -> list[Command]:
+    """Return the commands that halt those of some markets that are open."""
+    trading = [market.number for market in markets if market.state == MarketState.OPEN]
+    return [about_market(commands.MARKET_HALT, number) for number in trading]
+
+
+def plain_text(text: str, what: str) -> str:
+    """Return a text that people will read, without the space around it. Raises RefusedError."""
+    text = text.replace("\r\n", "\n").strip()
+    if not text:
+        raise RefusedError(f"{what} is missing")
+    if len(text) > TEXT_MAX or not without_joiners(text).replace("\n", " ").isprintable():
+        raise RefusedError(f"{what} is plain text of up to {TEXT_MAX:,} characters")
+    return text

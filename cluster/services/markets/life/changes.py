@@ -1,0 +1,180 @@
+"""Plans the changes of an event that trades. Each covers a match together with its lines.
+
+Each plan only reads. It raises RefusedError for a request that does not fit the event.
+"""
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.runtime.output.market_table import RESOLVED
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.titles import name_key
+from quorumbook.cluster.runtime.parsing.typed_names import plain_name
+from quorumbook.cluster.services.markets.life.actions import (
+    Action,
+    Command,
+    about_market,
+    halts,
+    plain_text,
+)
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.questions import Question, read_family
+from quorumbook.cluster.services.markets.life.results import chosen_markets, pending_results
+from quorumbook.cluster.services.markets.maker.log_terms import require_budget, starting_prices
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.identifiers import NAME_SIZE
+from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.domain.units import MAX_PRICE, MAX_SUPPLY, MIN_PRICE
+from quorumbook.node.protocol.command_frames import CommandFrames
+
+
+async def plan_halt(office: Office, event: int, markets: Sequence[str] = ()) -> Action:
+    """Halt trading in all markets, or in some. Orders stay. One person may."""
+    chosen = chosen_markets(await read_family(office, event), markets)
+    found = [member.markets[number] for member, numbers in chosen for number in numbers]
+    return Action(tuple(halts(found)))
+
+
+async def plan_opening(office: Office, event: int, *, only_halted: bool = False) -> Action:
+    """Open the markets that wait for their time, and the halted ones, which takes two people."""
+    found = []
+    for question in await read_family(office, event):
+        found += [
+            about_market(commands.MARKET_OPEN, market.number)
+            for market in question.alive
+            if market.state == MarketState.CREATED and market.name and not only_halted
+        ]
+        halted = {market.number for market in question.alive if market.state == MarketState.HALTED}
+        if halted - (await pending_results(office, halted)).keys():
+            found.append(Command.of(partial(CommandFrames.event_reopen, event=question.number)))
+    return Action(tuple(found))
+
+
+async def plan_close(office: Office, event: int) -> Action:
+    """End trading for good, before the result is known."""
+    family = [member for member in await read_family(office, event) if member.alive]
+    return Action(
+        tuple(_closing(member) for member in family),
+        tuple(halts(market for member in family for market in member.alive)),
+    )
+
+
+async def plan_note(office: Office, event: int, text: str, market: str = "") -> Action:
+    """Add a dated note to the rules of an event, or of one market.
+
+    It halts the markets, cancels their orders and takes the maker out. Only then can traders read
+    it. The first person halts them already, because the text waits in the catalogue meanwhile.
+    """
+    text, found, affected = plain_text(text, "the note"), [], []
+    family = await read_family(office, event)
+    for question, numbers in chosen_markets(family, [market] if market else []):
+        found.append(_note(question.number, numbers[0] if market else 0, text))
+        pool = question.markets if question.event.exclusive else numbers
+        affected += [question.markets[number] for number in pool]
+    return Action(tuple(found), tuple(halts(affected)), note=text)
+
+
+async def plan_postponement(
+    office: Office, event: int, *, starts_ns: int = 0, closes_ns: int = 0
+) -> Action:
+    """Move the start of a match, its close, or both. Without `closes_ns`, the close moves along."""
+    if not starts_ns and not closes_ns:
+        raise RefusedError("give the new start, or the new close")
+    family = [member for member in await read_family(office, event) if member.alive]
+    if not family:
+        raise RefusedError(f"event {event} has closed, and never trades again: list it anew")
+    now_ns = (await office.queries.status(linearizable=True)).stamp_ns
+    found = []
+    for question in family:
+        starts, closes = await _new_times(office, question, starts_ns, closes_ns)
+        for moment in filter(None, (starts, closes)):
+            if moment <= now_ns:
+                raise RefusedError(f"{at_text(moment)} has passed")
+        if 0 < closes <= starts:
+            raise RefusedError(f"it would close at {at_text(closes)}: give a close after the start")
+        found.append(_moving(question, closes, starts))
+    return Action(tuple(found))
+
+
+async def plan_late_team(office: Office, event: int, name: str) -> Action:
+    """Give the next spare place of a tournament a name, and open it."""
+    name = plain_name(plain_text(name, "the name"))
+    if not name or len(name.encode()) > NAME_SIZE:
+        raise RefusedError(f"the name of a late team has 1 to {NAME_SIZE} bytes")
+    question, *_ = await read_family(office, event)
+    for market in question.markets.values():
+        if name_key(market.name) == name_key(name):
+            advice = ", which is out: add it under another name" * (market.state in RESOLVED)
+            raise RefusedError(f"the event has {question.name(market.number)}{advice}")
+    spare = [market for market in question.alive if not market.name]
+    if not spare:
+        raise RefusedError(f"event {event} has no spare place; `spare` in its file makes them")
+    return Action((Command.of(lambda frames: frames.outcome_add(spare[0].number, name)),))
+
+
+async def plan_funding(
+    office: Office, event: int, liquidity: int, prices: Mapping[str, int] | None = None
+) -> Action:
+    """Let the exchange's maker quote where it has no terms yet. One person may.
+
+    It may lose `liquidity` in each market. It starts at the price that `prices` has for a market's
+    name, or else at the last one. Neither can be changed later.
+    """
+    question, *_ = await read_family(office, event)
+    given = {question.side_called(name).market: price for name, price in (prices or {}).items()}
+    if not 0 < liquidity <= MAX_SUPPLY:
+        raise RefusedError("the liquidity must be above 0")
+    if not all(MIN_PRICE <= price <= MAX_PRICE for price in given.values()):
+        raise RefusedError("a starting price is above 0 and below 1")
+    funded = {
+        record.market for record in await office.queries.fundings(question.number) if record.price
+    }
+    markets = [market for market in question.alive if market.number not in funded]
+    if not markets:
+        raise RefusedError(f"the maker has its terms in event {event}, and they never change")
+    await require_budget(office.client, liquidity * len(markets))
+    wanted = [(market.name, given.get(market.number, market.last_price)) for market in markets]
+    starts = starting_prices(wanted, is_exclusive=bool(question.event.exclusive))
+    write = partial(CommandFrames.maker_fund, liquidity=liquidity)
+    return Action(
+        tuple(
+            Command.of(partial(write, market=market.number, price=price))
+            for market, price in zip(markets, starts, strict=True)
+        )
+    )
+
+
+async def plan_maker_pause(office: Office, event: int, *, paused: bool) -> Action:
+    """Take the exchange's maker out, or let it quote again. One person may."""
+    write = partial(CommandFrames.maker_pause, market=0, paused=int(paused))
+    family = await read_family(office, event)
+    return Action(tuple(Command.of(partial(write, event=member.number)) for member in family))
+
+
+def _closing(question: Question) -> Command:
+    # This keeps a waiting vote from reaching markets that are added later.
+    last = question.unsettled[-1].number
+    return Command.of(lambda frames: frames.event_close(question.number, last))
+
+
+def _moving(question: Question, closes_ns: int, starts_ns: int) -> Command:
+    last = question.unsettled[-1].number
+    return Command.of(
+        lambda frames: frames.event_times(question.number, last, closes_ns, starts_ns)
+    )
+
+
+def _note(event: int, market: int, text: str) -> Command:
+    return Command.of(lambda frames: frames.event_clarify(event, market, rules_hash(text)))
+
+
+async def _new_times(
+    office: Office, question: Question, starts_ns: int, closes_ns: int
+) -> tuple[int, int]:
+    times = await office.queries.market_times(question.alive[0].number)
+    old_start, old_close = (times.starts_at_ns, times.closes_at_ns) if times else (0, 0)
+    if closes_ns:
+        return starts_ns or old_start, closes_ns
+    # The log forgets a start that has passed.
+    return starts_ns, old_close + (starts_ns - old_start if old_start and old_close else 0)

@@ -1,0 +1,105 @@
+"""What a member of staff or an operator works with: a session with the nodes, and the catalogue."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from typing import Final, TypeVar
+
+from quorumbook.client import Client, ClientError
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Subjects
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.roles import is_staff, protection_of
+from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.node.domain import since
+
+_T = TypeVar("_T")
+CATALOGUE_FAILURES: Final = (ClientError, DeploymentError, OSError)
+_AT_ONCE: Final = 128
+
+
+class RefusedError(DeploymentError):
+    """A request does not fit its event, and nothing was sent. The message says why."""
+
+
+class Office:
+    """One person's access. Whatever uses it may also raise ClientError."""
+
+    def __init__(
+        self,
+        client: Client,
+        catalogue: CatalogueAccess | None,
+        cluster_id: bytes,
+        warn: Callable[[str], None],
+    ) -> None:
+        """Work with `client`, which must be open for anything but a review.
+
+        `catalogue` is None on a machine that does not know the database. A dispute or a correction
+        must not wait for a database, so `warn` gets what is missing while that fails.
+        """
+        self.client: Final = client
+        self.queries: Final = client.queries
+        self.cluster_id: Final = cluster_id
+        self.warn: Final = warn
+        self._catalogue = catalogue
+
+    def with_warnings(self, warn: Callable[[str], None]) -> "Office":
+        """Return the same access for one piece of work, whose warnings go to `warn`."""
+        return Office(self.client, self._catalogue, self.cluster_id, warn)
+
+    @property
+    def is_staff(self) -> bool:
+        """Whether the key is that of a member of staff, and not an operator's."""
+        return is_staff(self.client)
+
+    @property
+    def catalogue(self) -> CatalogueAccess:
+        """The catalogue. Raises DeploymentError if this machine does not know it."""
+        if self._catalogue is None:
+            raise DeploymentError(
+                "this machine does not know the database of the web processes: name it in "
+                "QUORUMBOOK_HISTORY"
+            )
+        return self._catalogue
+
+    async def needs_second_person(self) -> bool:
+        """Return whether this person's results wait for somebody else."""
+        return self.is_staff or bool((await protection_of(self.client)).operators)
+
+    async def require_rules(self) -> None:
+        """Raise RefusedError under rules that lack the commands for whole events."""
+        if (await self.queries.status(linearizable=True)).rules_version < since.STAFF:
+            raise RefusedError(
+                f"this needs rules {since.STAFF}, which `quorumbook upgrade` switches to. Until "
+                "then, use `quorumbook market` and `quorumbook event propose`"
+            )
+
+    def subjects(self, events: Iterable[EventRecord], markets: Iterable[MarketRecord]) -> Subjects:
+        """Return what identifies these events and markets in the catalogue."""
+        by_number = {event.number: event for event in events}
+        return Subjects(self.cluster_id, by_number, {market.number: market for market in markets})
+
+    async def entries(self, subjects: Subjects) -> dict[Key, Entry]:
+        """Return the catalogue's entries, which are not checked yet; none while it fails."""
+        try:
+            return await asyncio.to_thread(self.catalogue.entries, subjects)
+        except CATALOGUE_FAILURES as error:
+            self.warn(f"titles are missing: {error}")
+            return {}
+
+    async def write(self, work: Callable[[Transaction], None]) -> None:
+        """Change the catalogue in one transaction. Raises one of CATALOGUE_FAILURES."""
+
+        def write() -> None:
+            with self.catalogue.writing() as transaction:
+                work(transaction)
+
+        await asyncio.to_thread(write)
+
+
+async def ask_each(ask: Callable[[int], Awaitable[_T | None]], numbers: Sequence[int]) -> list[_T]:
+    """Return the answers to one query about many numbers, of which several are sent at once."""
+    found: list[_T | None] = []
+    for start in range(0, len(numbers), _AT_ONCE):
+        found += await asyncio.gather(*map(ask, numbers[start : start + _AT_ONCE]))
+    return [answer for answer in found if answer is not None]

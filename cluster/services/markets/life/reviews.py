@@ -1,0 +1,351 @@
+"""Says what an action does, in words that were checked against the log.
+
+It reads only the action's commands, so both people see the same. Every difference from the
+catalogue is shown. All texts are quoted, so that none can pass for a line of ours.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+import msgspec
+
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.runtime.catalogue.notes import kept_text, kept_texts
+from quorumbook.cluster.runtime.catalogue.waiting_rules import waiting_rules
+from quorumbook.cluster.runtime.output.console import price as price_text
+from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.market_table import outcome_text
+from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.results import proposed_price, steps_for
+from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.office import Office, ask_each
+from quorumbook.cluster.services.markets.life.payouts import Payout, payouts_of
+from quorumbook.cluster.services.markets.life.questions import (
+    NOT_CONFIRMED,
+    Question,
+    find_question,
+)
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.terms import MarketState, ResolutionStage
+from quorumbook.node.domain.units import PRICE_SCALE
+
+_WITHOUT_WINDOW: Final = frozenset({commands.MARKET_RESOLVE, commands.EVENT_RESOLVE})
+_OF_ALL: Final = frozenset({commands.EVENT_PROPOSE, commands.EVENT_RESOLVE})
+_CHANGED: Final = "this will be rejected: the event's markets have changed, or do not fit it"
+_EARLY_OPENING: Final = (commands.MARKET_OPEN, MarketState.CREATED)
+_VERBS: Final = {
+    commands.MARKET_HALT: "it halts",
+    commands.DISPUTE: "it disputes the result of",
+}
+
+
+class _Evidence(msgspec.Struct):
+    text: str
+
+
+class RuleText(NamedTuple):
+    """The rules or a note, whose hash is in the log."""
+
+    label: str
+    text: str
+
+
+@dataclass(slots=True)
+class Review:
+    """What a person reads before signing. It is empty for a vote that is about no event."""
+
+    event: int = 0
+    title: str = ""
+    """From the log."""
+    effects: list[str] = field(default_factory=list)
+    """The question, the answer, and what else happens."""
+    payouts: list[Payout] = field(default_factory=list)
+    evidence: str = ""
+    """The text with the hash in the command; "" if there is none, or if it is not known."""
+    note: str = ""
+    """Likewise."""
+    differences: list[str] = field(default_factory=list)
+    """All that the catalogue has otherwise than the log, or lacks."""
+    rule_texts: list[RuleText] = field(default_factory=list)
+    """The rules and notes that decide a result, which may be long."""
+
+    @property
+    def rules(self) -> list[str]:
+        """The same as lines."""
+        return [f"{label}, with the hash in the log: {text!r}" for label, text in self.rule_texts]
+
+    def summary(self, currency: str = "USDC") -> list[str]:
+        """Return all but the rules as lines."""
+        lines = [*self.effects]
+        for payout in self.payouts:
+            sides = zip(payout.sides or ("YES", "NO"), (payout.to_yes, payout.to_no), strict=True)
+            lines += [
+                f"holders of {side!r} in {payout.title!r} get {usdc(amount)} {currency}"
+                for side, amount in sides
+                if amount
+            ]
+        if self.evidence:
+            lines.append(f"evidence, with the hash in the vote: {self.evidence!r}")
+        if self.note:
+            lines.append(f"note, with the hash in the vote: {self.note!r}")
+        return [*lines, *self.differences]
+
+
+class Reviewer:
+    """Reads each event once, however many actions are about it. Make a new one for each screen."""
+
+    def __init__(self, office: Office) -> None:
+        """Read through `office`."""
+        self._office = office
+        self._questions: dict[int, Question | None] = {}
+
+    async def question(self, command: Command) -> Question | None:
+        """Return the event that a command is about."""
+        number = await command.event(self._office)
+        if number not in self._questions:
+            self._questions[number] = await find_question(self._office, number)
+        return self._questions[number]
+
+    async def review(self, action: Action) -> Review:
+        """Return what an action does."""
+        found = Review()
+        for command in action.commands:
+            if question := await self.question(command):
+                await self._add(found, action, command, question)
+        return _without_repeats(found)
+
+    async def standing(self, questions: Iterable[Question]) -> Review:
+        """Return the rules and notes of some events, and their differences, without any action."""
+        found = Review()
+        for question in questions:
+            named = [number for number, market in question.markets.items() if market.name]
+            found.differences += question.differences(named)
+            await self._add_rules_and_notes(found, question, named)
+        return _without_repeats(found)
+
+    async def _add(
+        self, found: Review, action: Action, command: Command, question: Question
+    ) -> None:
+        fields, prices = command.fields, command.prices(question)
+        market = command.market if command.market in question.markets else 0
+        if not found.event or not question.is_lines:
+            found.event, found.title = question.number, question.title
+        found.effects.append(f"question: {question.title!r} (event {question.number})")
+        found.effects += _answer(question, prices) if prices else _change(question, command, market)
+        found.effects += [
+            f"it takes back the elimination of {question.name(number)}, which trades again"
+            for number in command.withdrawn
+            if number in question.markets
+        ]
+        found.effects += await self._replaced(question, command.kind, prices, market)
+        if await self._pays_at_once(question, action, command, prices):
+            found.effects.append("IT PAYS AT ONCE, or so soon that nobody can object")
+        found.payouts += payouts_of(question, prices)
+        if "evidence" in fields:
+            _add_evidence(found, question, fields["evidence"], action.evidence)
+        if "text_hash" in fields:
+            entry = question.entries.get(("event", question.number), {})
+            found.note = action.note or kept_text(entry, fields["text_hash"], rules_hash)
+            if not found.note:
+                found.differences.append(f"note, {NOT_CONFIRMED}: the catalogue lacks its text")
+        about = [market] if market else [market.number for market in question.unsettled]
+        found.differences += question.differences(about)
+        if "rules_hash" in fields and market:
+            entry = question.entries.get(("market", market), {})
+            text = waiting_rules(entry, fields["rules_hash"]) or _published_rules(question, market)
+            _add_rules(found, "rules", market, text, fields["rules_hash"])
+            return
+        # Only in an exclusive event does the winner's result imply the others.
+        winners = [number for number in prices if prices[number] and question.event.exclusive]
+        decisive = winners or list(prices)
+        decisive = decisive or about * ("text_hash" in fields)
+        if decisive:
+            await self._add_rules_and_notes(found, question, decisive)
+
+    async def _add_rules_and_notes(
+        self, found: Review, question: Question, markets: list[int]
+    ) -> None:
+        all_terms = await ask_each(self._office.queries.market_terms, markets)
+        are_alike = len({terms.rules_hash for terms in all_terms}) == 1 and not question.is_lines
+        confirmed = []
+        for terms in all_terms:
+            label = "rules" if are_alike else f"rules of {question.name(terms.market)}"
+            text = _published_rules(question, terms.market)
+            _add_rules(found, label, terms.market, text, terms.rules_hash)
+            confirmed += [text] * (rules_hash(text) == terms.rules_hash)
+        # Traders read these beside a market's own rules, but only those have a hash in the log.
+        shared = question.text("event", question.number, "rules")
+        is_shown = len(question.markets) > 1 and not question.is_lines
+        if is_shown and not all(text.startswith(shared) for text in confirmed):
+            subject = f"rules of event {question.number}"
+            found.differences.append(f"{subject}, {NOT_CONFIRMED}: {shared!r}")
+        entry = question.entries.get(("event", question.number), {})
+        for note in await self._office.queries.notes(question.number):
+            dated = f"note of {at_text(note.at_ns)}" + f" on market {note.market}" * bool(
+                note.market
+            )
+            if text := kept_text(entry, note.text_hash, rules_hash):
+                found.rule_texts.append(RuleText(dated, text))
+            else:
+                found.differences.append(f"{dated}, {NOT_CONFIRMED}: the catalogue lacks its text")
+
+    async def _replaced(
+        self, question: Question, kind: int, prices: Mapping[int, int], subject: int
+    ) -> list[str]:
+        """Return what a result does to those that are proposed."""
+        lines = []
+        hindrance = "gets this vote rejected" if kind == commands.DECIDE else "holds up this result"
+        for found in await ask_each(self._office.queries.resolution, list(prices)):
+            market, price = found.market, prices[found.market]
+            if (old := proposed_price(found)) is None:
+                continue
+            if market != subject and _is_spared(kind, found.round):
+                if old > 0 or found.stage == ResolutionStage.DISPUTED:
+                    lines.append(
+                        f"{question.name(market)} stays as it is, and {hindrance} until "
+                        "it is decided as NO"
+                    )
+                continue
+            if old != price:
+                lines.append(f"it replaces {outcome_text(old)} for {question.name(market)}")
+            if found.stage == ResolutionStage.DISPUTED:
+                lines.append(f"it decides the dispute about {question.name(market)}")
+        return lines
+
+    async def _pays_at_once(
+        self, question: Question, action: Action, command: Command, prices: Mapping[int, int]
+    ) -> bool:
+        queries = self._office.queries
+        if command.kind in _WITHOUT_WINDOW or not prices:
+            return command.kind in _WITHOUT_WINDOW
+        if action.has_staff_vote or self._office.is_staff:  # Their results get a full window.
+            return False
+        changed = {}
+        for market, price in prices.items():
+            found = await queries.resolution(market)
+            is_pending = found is not None and proposed_price(found) is not None
+            is_rival = found and is_pending and market != command.market
+            if not (found and is_rival and _is_spared(command.kind, found.round)):
+                changed[market] = price
+        has_winner = bool(question.event.exclusive) and PRICE_SCALE in prices.values()
+        steps = await steps_for(self._office.client, changed, exclusive=has_winner)
+        return any(step.is_final for step in steps)
+
+
+async def review(office: Office, action: Action) -> Review:
+    """Return what an action does, as of now."""
+    return await Reviewer(office).review(action)
+
+
+def evidence_with(question: Question, digest: bytes) -> Review:
+    """Return the evidence that has a hash of the log, or else the difference."""
+    found = Review()
+    _add_evidence(found, question, digest, "")
+    return found
+
+
+def dispute_reasons(question: Question) -> list[str]:
+    """Return the reasons that the catalogue has for an event's disputes. None can be checked."""
+    entry = question.entries.get(("event", question.number), {})
+    return kept_texts(entry, evidence_hash)
+
+
+def _without_repeats(found: Review) -> Review:
+    found.effects = list(dict.fromkeys(found.effects))
+    found.differences = list(dict.fromkeys(found.differences))
+    found.rule_texts = list(dict.fromkeys(found.rule_texts))
+    return found
+
+
+def _is_spared(kind: int, rounds: int) -> bool:
+    """Return whether a winner leaves a rival's result: a proposal replaces only undisputed ones."""
+    return kind == commands.DECIDE or (kind == commands.PROPOSE and rounds > 0)
+
+
+def _answer(question: Question, prices: Mapping[int, int]) -> list[str]:
+    is_partial = len(prices) < len(question.unsettled)
+    named = {
+        number: price for number, price in prices.items() if price or is_partial or len(prices) == 1
+    }
+    lines = [
+        f"answer: {outcome_text(named[number])} for {question.name(number)}" for number in named
+    ]
+    if losers := len(prices) - len(named):
+        others = f"{losers} other" if named else f"all {losers}"
+        lines.append(f"answer: NO for {others} market{'s' * (losers > 1)}")
+    return lines
+
+
+def _change(question: Question, command: Command, market: int) -> Iterator[str]:
+    """Yield what a command does that gives no result."""
+    kind, where = command.kind, question.name(market) if market else "all markets of the event"
+    if kind in _OF_ALL or any(command.fields.get("markets", b"")):
+        yield _CHANGED
+    elif kind == commands.EVENT_CLOSE:
+        yield f"it closes {where} permanently; {len(question.alive)} are not closed yet"
+    elif kind == commands.EVENT_CLARIFY:
+        yield f"it adds a note to the rules of {where}"
+        yield "that halts trading, cancels all orders, and takes the maker out"
+    elif kind == commands.EVENT_REOPEN:
+        halted = sum(found.state == MarketState.HALTED for found in question.alive)
+        yield f"it opens those of the {halted} halted markets that have no proposed result"
+    elif kind == commands.EVENT_TIMES:
+        starts_ns, closes_ns = command.number("starts_at"), command.number("closes_at")
+        yield f"the game starts at {at_text(starts_ns)}" if starts_ns > 0 else "it has no start"
+        yield f"it closes at {at_text(closes_ns)}" if closes_ns > 0 else "it never closes by itself"
+    elif kind == commands.OUTCOME_ADD:
+        name = command.fields["name"].rstrip(b"\0").decode(errors="replace")
+        yield f"it adds the outcome {name!r} as market {market}, and opens it"
+    elif kind == commands.MAKER_FUND:
+        start, most = price_text(command.number("price")), usdc(command.number("liquidity"))
+        yield f"the maker starts at {start} in {where}, and may lose {most} there"
+    elif kind == commands.MAKER_PAUSE:
+        yield f"the maker {'leaves' if command.number('paused') else 'quotes again in'} {where}"
+    elif market and (kind, question.markets[market].state) == _EARLY_OPENING:
+        yield f"it opens {where} NOW, also if it was to open later"
+    elif market:
+        yield f"{_VERBS.get(kind, 'market:')} {where}"
+
+
+def _add_evidence(found: Review, question: Question, digest: bytes, own: str) -> None:
+    if not any(digest):
+        found.effects.append("evidence: none")
+        return
+    texts = [
+        own,
+        kept_text(question.entries.get(("event", question.number), {}), digest, evidence_hash),
+    ]
+    for number in question.markets:
+        # It has none, or a thief has written it.
+        with suppress(msgspec.MsgspecError, KeyError, RecursionError):
+            written = question.text("market", number, "evidence")
+            texts.append(msgspec.json.decode(written, type=dict[str, _Evidence])[digest.hex()].text)
+    if true := [text for text in texts if evidence_hash(text) == digest]:
+        found.evidence = true[0]
+    elif false := next(filter(None, texts), ""):
+        found.differences.append(
+            f"evidence, {NOT_CONFIRMED}: the catalogue has a text with another hash, {false!r}"
+        )
+    else:
+        found.differences.append(
+            "evidence: only its hash is known here. Ask for the text, and run the same command as "
+            "the other person"
+        )
+
+
+def _published_rules(question: Question, market: int) -> str:
+    """Return the rules that traders read."""
+    own = question.text("market", market, "rules")
+    return own or question.text("event", question.number, "rules")
+
+
+def _add_rules(found: Review, label: str, market: int, text: str, digest: bytes) -> None:
+    if rules_hash(text) == digest:
+        found.rule_texts += [RuleText(label, text)] * bool(text)
+    elif text:
+        found.differences.append(f"rules of market {market}, {NOT_CONFIRMED}: {text!r}")
+    else:
+        found.differences.append("rules: only their hash is known here")

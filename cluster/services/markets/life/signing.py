@@ -1,0 +1,146 @@
+"""Sends an action with this person's key, and keeps the texts that others need to read it."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from quorumbook.client import RejectedError
+from quorumbook.client.history.database import Transaction
+from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.record_types.key_records import VoteRecord
+from quorumbook.cluster.runtime.catalogue.notes import keep_text
+from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry, write_evidence
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.office import CATALOGUE_FAILURES, Office, RefusedError
+from quorumbook.cluster.services.markets.life.questions import Question, read_question
+from quorumbook.cluster.services.markets.life.results import pending_results
+from quorumbook.cluster.services.markets.life.reviews import Reviewer
+from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
+from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.codes import Code
+
+
+class Signed(NamedTuple):
+    """What has become of an action."""
+
+    waiting: Waiting | None
+    """What the next person confirms; None if all is executed."""
+    final_at_ns: int
+    """When its results are paid unless somebody disputes them; 0 if it has none that wait."""
+
+
+async def sign(office: Office, action: Action) -> Signed:
+    """Send an action, as the first person or as the second. It may be repeated after a failure.
+
+    Raises DeploymentError, which says how much was done.
+    """
+    reviewer = Reviewer(office)
+    questions = {command: await reviewer.question(command) for command in action.commands}
+    about = {command: question for command, question in questions.items() if question}
+    if action.precautions and await office.needs_second_person():
+        await take_precautions(office, action.precautions)
+    if any(command.kind == commands.EVENT_CLARIFY for command in about):
+        await _keep_note(office, reviewer, action, about.values())
+    votes, done, failures = set(), [], []
+    for command in action.commands:
+        try:
+            await _send(office, command)
+        except RejectedError as error:
+            if error.code is Code.VOTES_MISSING:
+                votes.add(command)
+            else:
+                failures.append(error.explanation)
+        else:
+            done.append(command)
+    sent = [(command, about[command]) for command in (*done, *votes) if command in about]
+    for command, question in sent:
+        await keep_evidence(office, question, command.prices(question), action.evidence)
+        if command.kind == commands.EVENT_TIMES and command in done:
+            await publish_start(office, command)
+    if failures:
+        others = f". The other {len(sent)} of its commands were sent" * bool(sent)
+        raise DeploymentError("; ".join(dict.fromkeys(failures)) + others)
+    open_actions = await waiting(office) if votes else []
+    decided = [number for command in done for number in command.prices(about[command])]
+    return Signed(
+        next((found for found in open_actions if votes & {*found.action.commands}), None),
+        max(
+            (found.final_at_ns for found in (await pending_results(office, decided)).values()),
+            default=0,
+        ),
+    )
+
+
+async def take_precautions(office: Office, precautions: Iterable[Command]) -> None:
+    """Send all halts and disputes, also after a failure. Raises DeploymentError for a dispute."""
+    failures = []
+    for command in precautions:
+        try:
+            await _send(office, command)
+        except RejectedError as error:  # A market that cannot be halted does not trade.
+            if command.kind == commands.DISPUTE and error.code is not Code.RESOLUTION_DISPUTED:
+                failures.append(f"market {command.market} ({error.explanation})")
+    if failures:
+        raise DeploymentError(
+            f"no vote was cast, because the dispute of {', '.join(failures)} has failed. All other "
+            "replaced results are disputed: repeat the command with the results that are final"
+        )
+
+
+async def keep_evidence(
+    office: Office, question: Question, prices: dict[int, int], text: str
+) -> None:
+    """Publish the text behind a hash. This comes last: a dispute must not wait for a database."""
+    subjects = office.subjects([question.event], question.markets.values())
+
+    def write(transaction: Transaction) -> None:
+        for market, price in prices.items():
+            write_evidence(transaction, market, subjects, evidence_hash(text), text, price)
+        if not prices:
+            keep_text(transaction, question.number, subjects, evidence_hash(text), text)
+
+    try:
+        if text:
+            await office.write(write)
+    except CATALOGUE_FAILURES as error:
+        office.warn(f"traders cannot see the evidence: {error}")
+
+
+async def _send(office: Office, command: Command) -> None:
+    vote = VoteRecord(0, 0, command.kind, 0, 0, len(command.body), command.body)
+    await office.client.admin.join_vote(vote)
+
+
+async def _keep_note(
+    office: Office, reviewer: Reviewer, action: Action, questions: Iterable[Question]
+) -> None:
+    """Make sure that the catalogue has the text. Markets must not halt for a note that is lost."""
+    text = action.note or (await reviewer.review(action)).note
+    if not text:
+        raise RefusedError("the catalogue lacks the text of this note: ask for it, and add it too")
+
+    def write(transaction: Transaction) -> None:
+        for question in questions:
+            subjects = office.subjects([question.event], ())
+            keep_text(transaction, question.number, subjects, rules_hash(text), text)
+
+    await office.write(write)
+
+
+async def publish_start(office: Office, command: Command) -> None:
+    """Write the start of an EVENT_TIMES into the catalogue, because the log will forget it."""
+    question = await read_question(office, command.number("event"))
+    starts_ns = command.number("starts_at")
+    subjects = office.subjects([question.event], question.markets.values())
+    start = {"game_start": str(starts_ns)}
+
+    def write(transaction: Transaction) -> None:
+        for market in question.alive:
+            write_entry(transaction, Kind.MARKET, market.number, start, subjects)
+
+    try:
+        if starts_ns:
+            await office.write(write)
+    except CATALOGUE_FAILURES as error:
+        office.warn(f"traders still see the old start: {error}")

@@ -1,0 +1,121 @@
+"""The actions that wait for a second person. The votes of one action are shown as one."""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+from quorumbook.client.record_types.key_records import VoteRecord
+from quorumbook.client.record_types.records import EventRecord
+from quorumbook.cluster.runtime.venue.roles import has_rules, protection_of
+from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.people import people_of
+from quorumbook.cluster.services.markets.life.questions import family_name
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.event_results import listed_markets
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_RESULT: Final = "a result"
+_PURPOSES: Final = {
+    **dict.fromkeys((commands.EVENT_PROPOSE, commands.MARKETS_PROPOSE), _RESULT),
+    **dict.fromkeys((commands.PROPOSE, commands.DECIDE), "the result of a market"),
+    **dict.fromkeys((commands.EVENT_CLOSE, commands.MARKET_CLOSE), "an early close"),
+    **dict.fromkeys((commands.EVENT_REOPEN, commands.MARKET_OPEN), "an opening"),
+    commands.EVENT_CLARIFY: "a note",
+    commands.EVENT_TIMES: "a new time",
+    commands.OUTCOME_ADD: "a late team",
+}
+_ONE_ACTION_NS: Final = 10 * NANOSECONDS_PER_SECOND
+"""The votes of one action follow each other within this time."""
+
+
+class Waiting(NamedTuple):
+    """An action that has votes, but not enough."""
+
+    action: Action
+    event: int
+    purpose: str
+    """Such as "a result" or "a note"."""
+    people: tuple[str, ...]
+    """Who has voted."""
+    is_own: bool
+    """Whether this person is among them, and so cannot confirm it."""
+    missing: int
+    expiry_ns: int
+
+
+@dataclass(slots=True)
+class _Group:
+    votes: list[VoteRecord]
+    """Those for its first command."""
+    events: dict[Command, EventRecord] = field(default_factory=dict)
+
+    def takes(self, command: Command, event: EventRecord, expiry_ns: int) -> bool:
+        """Return whether a command is a further part, and not the person's second thought."""
+        same = [other for other in self.events if self.events[other].number == event.number]
+        lines = [_listed(part) for part in (*same, command)]
+        is_apart = (
+            not event.exclusive and all(lines) and sum(map(len, lines)) == len(set().union(*lines))
+        )
+        return (not same or is_apart) and expiry_ns - self.votes[0].expiry_ns < _ONE_ACTION_NS
+
+
+async def waiting(office: Office) -> list[Waiting]:
+    """Return what waits, the oldest first. Staff see only what concerns their events."""
+    if not await has_rules(office.client):
+        return []
+    queries, by_command = office.queries, defaultdict[Command, list[VoteRecord]](list)
+    votes = await (queries.staff_votes() if office.is_staff else queries.votes())
+    for vote in sorted(votes, key=lambda vote: (vote.expiry_ns, vote.number)):
+        if vote.command in _PURPOSES:
+            by_command[Command.voted(vote)].append(vote)
+    groups: list[_Group] = []
+    newest: dict[tuple[object, ...], _Group] = {}
+    for command, its_votes in by_command.items():
+        number = await command.event(office)
+        if number <= 0 or (event := await queries.event(number)) is None:
+            continue
+        digest = command.fields.get("evidence") or command.fields.get("text_hash")
+        keys = frozenset(vote.key for vote in its_votes)
+        alike = (family_name(event), _PURPOSES[command.kind], digest, keys)
+        group = newest.get(alike)
+        if group is None or not group.takes(command, event, its_votes[0].expiry_ns):
+            group = newest[alike] = _Group(its_votes)
+            groups.append(group)
+        group.events[command] = event
+    if not groups:
+        return []
+    people, own = await people_of(office), await queries.own_key()
+    quorum = (await protection_of(office.client)).operators
+    found = []
+    for group in groups:
+        voters = [vote.key for vote in group.votes]
+        has_staff_vote = any(key in people.staff for key in voters)
+        found.append(
+            Waiting(
+                Action(tuple(group.events), has_staff_vote=has_staff_vote),
+                min(event.number for event in group.events.values()),
+                _PURPOSES[group.votes[0].command],
+                tuple(map(people.name, voters)),
+                own in voters,
+                1 if has_staff_vote else max(1, quorum - len(voters)),
+                group.votes[0].expiry_ns,
+            )
+        )
+    return found
+
+
+async def find_waiting(office: Office, action_id: str) -> Waiting:
+    """Return the action with an ID, for this person to confirm. Raises RefusedError."""
+    for found in await waiting(office):
+        if found.action.id == action_id.strip().lower():
+            if found.is_own:
+                raise RefusedError(
+                    "you have signed this already, so another person must confirm it"
+                )
+            return found
+    raise RefusedError(f"no action {action_id} waits: it was executed, or its votes have ended")
+
+
+def _listed(command: Command) -> set[int]:
+    return set(listed_markets(command.fields.get("markets", b"")))

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-3AYPYQVR.js";import"./chunk-GMC5K4Y2.js";import"./chunk-6QI4RJLL.js";import"./chunk-ETPKJ6YW.js";import"./chunk-T3U6CBFE.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

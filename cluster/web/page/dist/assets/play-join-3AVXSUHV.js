@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i}from"./chunk-5BZOCHHJ.js";import"./chunk-ETPKJ6YW.js";import"./chunk-T3U6CBFE.js";export{b as CHAT_APP,h as JoinDialog,i as PlayPanel,a as STORED,e as getGrant,f as joinAtOnce,d as knownWallet,c as newWallet,g as openDialog};

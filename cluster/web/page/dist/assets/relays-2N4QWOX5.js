@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i,j}from"./chunk-WWOBWKBS.js";import"./chunk-ETPKJ6YW.js";import"./chunk-T3U6CBFE.js";export{c as forgetNews,g as isHeld,e as isPaying,b as lastNews,j as pay,d as payments,i as readWallet,h as sendAgain,f as sentence,a as walletView};

@@ -1,1 +1,0 @@
-import{a}from"./chunk-KNCJC5E6.js";import"./chunk-SK2DY2JQ.js";import"./chunk-ETPKJ6YW.js";import"./chunk-T3U6CBFE.js";export{a as WalletAddress};

@@ -1,0 +1,1 @@
+"""One module for each reference. A generator yields the blocks of its page, in Markdown."""

@@ -1,0 +1,136 @@
+"""The night of a final: thousands of logged-in pages on the exchange that a launch creates.
+
+`LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader and large. `ROUNDS=3`,
+`PAGES=2000` and `LASTING=300`, the seconds of the steady load, size it. `AGAINST=COMMIT`
+interleaves the loads crowd and fills with that build's web process and recorder. It fails if a
+required goal is missed.
+"""
+
+import gc
+import os
+import resource
+import sys
+from collections.abc import Callable, Coroutine
+from functools import partial
+from typing import Any, Final
+
+import uvloop
+
+from tests.benchmarks.builds import THIS, Build, chosen_builds
+from tests.benchmarks.figures import Results, Runs, by_turns, report, setting
+from tests.benchmarks.final import goals
+from tests.benchmarks.final.connections import running_proxy
+from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
+from tests.benchmarks.final.stage import Stage, staged
+from tests.support.reference.priorities import set_priorities
+
+PAGES: Final = setting("PAGES", 2_000)
+MANY_PAGES: Final = PAGES * 5 // 2
+_LASTING: Final = setting("LASTING", 300)
+_SHORT_SECONDS: Final = min(20, _LASTING)
+_BETS_OF_BOTS: Final = (40, 200, 1_000)
+"""A second."""
+_PROGRAMS: Final = ("web", "leader", "followers", "recorder", "database")
+
+
+async def crowd(stage: Stage) -> Results:
+    """Measure a match from the kick-off through two goals to the payout."""
+    async with night_on(stage) as night:
+        await night.open_pages(PAGES)
+        found = {goals.STEADY: await night.steady(_LASTING)}
+        if found[goals.STEADY]["cancel p50, ms"] > 1e3 * HOPELESS_SECONDS:
+            return found  # Its queues would take minutes to empty.
+        return found | {
+            goals.BURST: await night.burst(PAGES // 4),
+            goals.OVERLOAD: await night.burst(PAGES),
+            goals.PAYOUT: await night.payout(),
+        }
+
+
+async def proxy(stage: Stage) -> Results:
+    """Measure the same pages through Caddy with TLS, which shares the cores too."""
+    with running_proxy(stage.exchange.folder, stage.exchange.web_ports[0]) as running:
+        async with night_on(stage, proxy=running) as night:
+            await night.open_pages(PAGES)
+            return {goals.PROXIED: await night.steady(_LASTING)}
+
+
+async def fills(stage: Stage) -> Results:
+    """Measure what the recorder and the database need for a fill."""
+    async with night_on(stage) as night:
+        return {goals.FILLS: await night.fills(_SHORT_SECONDS / 2)}
+
+
+async def large(stage: Stage) -> Results:
+    """Measure more pages. The same users open them, so each fill is shown two or three times."""
+    async with night_on(stage) as night:
+        await night.open_pages(MANY_PAGES)
+        return {goals.LARGE: await night.steady(_SHORT_SECONDS)}
+
+
+async def costs(stage: Stage) -> Results:
+    """Measure what an open page and a bet add to each program, with one and two web processes."""
+    found = Results()
+    for webs, name in ((1, "one web process"), (2, "two web processes")):
+        async with night_on(stage, webs=webs) as night:
+            empty = await night.steady(_SHORT_SECONDS, 0, 0)
+            await night.open_pages(PAGES)
+            watching = await night.steady(_SHORT_SECONDS, 0, 0)
+            betting = await night.steady(_SHORT_SECONDS, 2 * BETS, 0)
+        figures = found[name] = {}
+        for program in _PROGRAMS:
+            none, pages, bets = (
+                one[f"{program}, % of a core"] for one in (empty, watching, betting)
+            )
+            figures[f"{program}: no pages, % of a core"] = none
+            figures[f"{program}: a page, µs a second"] = (pages - none) * 1e4 / PAGES
+            figures[f"{program}: a bet, µs"] = (bets - pages) * 1e4 / (2 * BETS)
+    return found
+
+
+async def leader(stage: Stage) -> Results:
+    """Measure the leader at several rates: under load, bets share log entries and cost less."""
+    async with night_on(stage) as night:
+        found = {"no bets": await night.steady(_SHORT_SECONDS, 0, 0)}
+        for rate in _BETS_OF_BOTS:
+            found[f"{rate} bets a second"] = await night.bets_of_bots(_SHORT_SECONDS, rate)
+    return found
+
+
+Load = Callable[[Stage], Coroutine[Any, Any, Results]]
+LOADS: Final[dict[str, Load]] = {
+    one.__name__: one for one in (fills, crowd, proxy, costs, leader, large)
+}
+
+
+def measure(stage: Stage, load: Load, build: Build) -> Results:
+    """Start a build's web processes and recorder, and run one load."""
+    print(f"{load.__name__}: {build.name}", file=sys.stderr)
+    stage.exchange.restart(["web", "recorder"], build.python)
+    set_priorities(stage.exchange)
+    gc.collect()
+    gc.disable()  # The generator's own pauses would count as latency.
+    try:
+        return uvloop.run(load(stage))
+    finally:
+        gc.enable()
+
+
+def main() -> int:
+    """Print the medians, and return the exit code."""
+    names = (os.environ.get("LOADS") or ",".join(LOADS)).split(",")
+    if unknown := [one for one in names if one not in LOADS]:
+        sys.exit(f"no load is called {unknown[0]!r}; there are {', '.join(LOADS)}")
+    _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
+    builds = chosen_builds()
+    runs: Runs = {one.name: [] for one in builds}
+    with staged() as stage:
+        for load in map(LOADS.__getitem__, names):
+            stage.add_users(0 if load in {fills, leader} else PAGES)
+            rounds = 1 if load in {proxy, costs, leader} else setting("ROUNDS", 3)
+            compared = builds if load in {fills, crowd} else [THIS]
+            sides = {one.name: partial(measure, stage, load, one) for one in compared}
+            for name, some in by_turns(sides, rounds).items():
+                runs[name] += some
+    return int(not goals.judge(report(runs)[THIS.name]))
