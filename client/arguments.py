@@ -12,7 +12,7 @@ from decimal import Decimal
 from enum import IntEnum
 from functools import cache, wraps
 from inspect import iscoroutinefunction
-from typing import Any, NamedTuple, SupportsIndex, TypeVar
+from typing import Any, NamedTuple, SupportsIndex
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.node.domain import terms
@@ -31,9 +31,6 @@ from quorumbook.node.domain.rights import Rights
 from quorumbook.node.domain.vault_commands import CHAIN_SIGNATURE_SIZE, CHAIN_VALUE_SIZE
 from quorumbook.node.protocol.command_encoders import AGENT_ENTRIES
 
-Checked = TypeVar("Checked", bound=type)
-Method = TypeVar("Method", bound=Callable[..., object])
-Result = TypeVar("Result")
 _UNWRAPPED: set[object] = set()
 
 _CHOICES: dict[str, type[IntEnum]] = {
@@ -151,7 +148,7 @@ ORDINAL = Rule(
 )
 
 
-def checked(commands: Checked) -> Checked:
+def checked[Checked: type](commands: Checked) -> Checked:
     """Make every public coroutine of a class check its arguments first."""
     for name, method in list(vars(commands).items()):
         if iscoroutinefunction(method) and not name.startswith("_") and method not in _UNWRAPPED:
@@ -159,7 +156,7 @@ def checked(commands: Checked) -> Checked:
     return commands
 
 
-def checks_itself(method: Method) -> Method:
+def checks_itself[Method: Callable[..., object]](method: Method) -> Method:
     """Have `checked` leave a method as it is, which saves a coroutine. See `acceptor_of`."""
     _UNWRAPPED.add(method)
     return method
@@ -197,7 +194,7 @@ def _rules_of_method(method: Callable[..., object]) -> dict[str, Rule]:
     }
 
 
-def _checked(
+def _checked[Result](
     method: Callable[..., Awaitable[Result]],
 ) -> Callable[..., Coroutine[Any, Any, Result]]:
     rules = _rules_of_method(method)

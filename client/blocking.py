@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Coroutine
 from functools import update_wrapper, wraps
-from typing import Any, Concatenate, Generic, ParamSpec, Protocol, TypeVar
+from typing import Any, Concatenate, Protocol
 
 from quorumbook.client.commands.accounts import Accounts
 from quorumbook.client.commands.administration import Administration
@@ -20,29 +20,24 @@ from quorumbook.client.commands.vault import Vault
 from quorumbook.client.queries import Queries
 from quorumbook.client.streams.market_data import MarketData
 
-Methods = TypeVar("Methods")
-_Methods_co = TypeVar("_Methods_co", covariant=True)
-Arguments = ParamSpec("Arguments")
-Result = TypeVar("Result")
-
 
 class Runner(Protocol):
     """Runs coroutines in an event loop of its own, as `SyncClient` does."""
 
-    def run(self, work: Coroutine[Any, Any, Result]) -> Result:
+    def run[Result](self, work: Coroutine[Any, Any, Result]) -> Result:
         """Run a coroutine and return its result."""
 
 
-class Blocking(Generic[_Methods_co]):
+class Blocking[Methods_co]:
     """A group of asynchronous methods that block until they are done."""
 
-    def __init__(self, client: Runner, methods: _Methods_co) -> None:
+    def __init__(self, client: Runner, methods: Methods_co) -> None:
         """Run `methods` in the event loop of `client`."""
         self._client = client
         self._methods = methods
 
 
-def blocking(
+def blocking[Methods, **Arguments, Result](
     method: Callable[Concatenate[Methods, Arguments], Coroutine[Any, Any, Result]],
 ) -> Callable[Concatenate[Blocking[Methods], Arguments], Result]:
     """Return a method that blocks until the asynchronous one is done."""

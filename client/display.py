@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from decimal import Decimal
 from enum import IntEnum
-from typing import Any, TypeVar
+from typing import Any
 
 from quorumbook.node.domain.units import LOTS_PER_SHARE, MICRO_USDC_PER_USDC, PRICE_SCALE
 
-Record = TypeVar("Record", bound=type[tuple[Any, ...]])
 _CHOICES: dict[type, dict[str, type[IntEnum]]] = {}
 
 
@@ -18,7 +17,7 @@ def choices_of(kind: type) -> dict[str, type[IntEnum]]:
     return _CHOICES.get(kind, {})
 
 
-def prints(**choices: type[IntEnum]) -> Callable[[Record], Record]:
+def prints[Record: type[tuple[Any, ...]]](**choices: type[IntEnum]) -> Callable[[Record], Record]:
     """Make a named tuple print these fields by the name of their value."""
 
     def shown(field: str, value: object) -> str:

@@ -50,7 +50,7 @@ def find_cluster(root: Path) -> LocalCluster:
     for file in sorted(root.glob("node-*/node.toml")):
         try:
             return _cluster_by(root, file)
-        except (KeyError, TypeError):
+        except KeyError, TypeError:
             troubles.append(f"{file}: it has no members with a host and a client_port")
         except (OSError, ValueError) as error:
             troubles.append(f"{file}: {error}")

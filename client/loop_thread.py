@@ -10,14 +10,12 @@ from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import AsyncIterable, AsyncIterator, Coroutine, Iterator
 from types import TracebackType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 from weakref import WeakKeyDictionary
 
 from quorumbook.client.errors import NotConnectedError, WrongContextError
 from quorumbook.client.transport.loop_binding import StaysHere, forked
 from quorumbook.client.transport.threaded_call import ThreadedCall
-
-Result = TypeVar("Result")
 
 
 class LoopThread(StaysHere, ABC):
@@ -41,7 +39,7 @@ class LoopThread(StaysHere, ABC):
     async def _close_client(self) -> None:
         """Close the asynchronous client."""
 
-    def run(self, work: Coroutine[Any, Any, Result]) -> Result:
+    def run[Result](self, work: Coroutine[Any, Any, Result]) -> Result:
         """Run a coroutine of the asynchronous client and return its result.
 
         Raises NotConnectedError if the client is closed, and WrongContextError if it cannot run
@@ -75,7 +73,7 @@ class LoopThread(StaysHere, ABC):
             return "the interpreter is ending: use and close the client before, or with `atexit`"
         return ""
 
-    def iterate(self, stream: AsyncIterable[Result]) -> Iterator[Result]:
+    def iterate[Result](self, stream: AsyncIterable[Result]) -> Iterator[Result]:
         """Yield the items of a subscription or of another asynchronous iterator.
 
         After an interruption, you can iterate over the subscription again: it goes on where it
@@ -131,7 +129,7 @@ class LoopThread(StaysHere, ABC):
         self.close()
 
 
-async def _take(stream: AsyncIterator[Result], came: deque[Result]) -> bool:
+async def _take[Result](stream: AsyncIterator[Result], came: deque[Result]) -> bool:
     """Append the next item to `came`; tell whether there was one."""
     try:
         came.append(await anext(stream))

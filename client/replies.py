@@ -43,7 +43,7 @@ class Reply(NamedTuple):
         """How long the order waits, or 0."""
         return max(-self.filled, 0)
 
-    def accepted(self) -> "Reply":
+    def accepted(self) -> Reply:
         """Return this reply, or raise RejectedError if the command was rejected."""
         if self.code != Code.OK:
             waits = self.code == Code.MARKET_UNCROSSING and self.delay_ns > 0

@@ -13,7 +13,7 @@ import random as randomness
 import time
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import check_fields, checked
@@ -37,7 +37,6 @@ from quorumbook.node.wallet.registration import NO_VAULT, Registration, SigningD
 from quorumbook.node.wallet.signature import V_FIRST, address_of, sign
 
 _DAY_NS: Final = 86_400 * 10**9
-_Found = TypeVar("_Found")
 _last_nonce = 0
 
 
@@ -194,8 +193,8 @@ class KeyRegistry:
             raise
         return Registered._make(formats.REGISTERED.unpack_from(answer)[1:])
 
-    async def _ask(self, ask: Callable[[Connection], Awaitable[_Found]]) -> _Found:
-        async def visit(address: Address) -> _Found:
+    async def _ask[Found](self, ask: Callable[[Connection], Awaitable[Found]]) -> Found:
+        async def visit(address: Address) -> Found:
             connection = await Connection.dial(address, self._timing, self._tls)
             try:
                 return await ask(connection)

@@ -3,34 +3,29 @@
 from collections.abc import AsyncGenerator, Callable, Coroutine, Iterator
 from contextlib import suppress
 from functools import wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate
 
 from quorumbook.client.errors import ClientError
 from quorumbook.client.loop_thread import LoopThread
 from quorumbook.client.web.web_client import WebClient
 
-Arguments = ParamSpec("Arguments")
-Result = TypeVar("Result")
 
-
-def _blocking(
+def _blocking[**Arguments, Result](
     method: Callable[Concatenate[WebClient, Arguments], Coroutine[Any, Any, Result]],
-) -> Callable[Concatenate["SyncWebClient", Arguments], Result]:
+) -> Callable[Concatenate[SyncWebClient, Arguments], Result]:
     @wraps(method)
-    def done(
-        self: "SyncWebClient", /, *values: Arguments.args, **named: Arguments.kwargs
-    ) -> Result:
+    def done(self: SyncWebClient, /, *values: Arguments.args, **named: Arguments.kwargs) -> Result:
         return self.run(method(self.client, *values, **named))
 
     return done
 
 
-def _iterating(
+def _iterating[**Arguments, Result](
     method: Callable[Concatenate[WebClient, Arguments], AsyncGenerator[Result]],
-) -> Callable[Concatenate["SyncWebClient", Arguments], Iterator[Result]]:
+) -> Callable[Concatenate[SyncWebClient, Arguments], Iterator[Result]]:
     @wraps(method)
     def items(
-        self: "SyncWebClient", /, *values: Arguments.args, **named: Arguments.kwargs
+        self: SyncWebClient, /, *values: Arguments.args, **named: Arguments.kwargs
     ) -> Iterator[Result]:
         stream = method(self.client, *values, **named)
         try:

@@ -6,14 +6,13 @@ Each later one only says what differs.
 import tomllib
 from importlib.resources import files
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
 from quorumbook.config.schema import NodeConfig, Profile
 from quorumbook.config.text_files import TextFileError, parse_toml, printable, read_text, toml_fault
 
-_T = TypeVar("_T")
 _DEFAULT = "default"
 _UNKNOWN = "unknown field"
 
@@ -102,7 +101,7 @@ def _merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     return merged
 
 
-def convert(tree: dict[str, Any], kind: type[_T], source: str) -> _T:
+def convert[T](tree: dict[str, Any], kind: type[T], source: str) -> T:
     """Return `tree` as a configuration; raises ConfigError with the place that is wrong."""
     try:
         return msgspec.convert(tree, kind)

@@ -62,7 +62,7 @@ def unlock(content: bytes, passphrase: str, origin: object) -> bytes:
     try:
         raw = base64.b64decode(body)
         return _box(passphrase, raw[: argon2id.SALTBYTES]).decrypt(raw[argon2id.SALTBYTES :])
-    except (ValueError, CryptoError):
+    except ValueError, CryptoError:
         raise PassphraseError(f"the passphrase is wrong, or {origin} is damaged") from None
 
 
@@ -98,7 +98,7 @@ def _typed(prompt: str, variable: str) -> str:
                 return getpass.getpass(f"{prompt}: ")
         finally:
             os.close(terminal)
-    except (OSError, EOFError):
+    except OSError, EOFError:
         raise PassphraseError(f"{prompt}: type it in a terminal, or set {variable}") from None
 
 

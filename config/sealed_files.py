@@ -45,7 +45,7 @@ def read_unsealed(file: Path) -> bytes:
         return SealedBox(key.to_curve25519_private_key()).decrypt(base64.b64decode(box))
     except PassphraseError as error:
         raise SealedFileError(str(error)) from None
-    except (ValueError, CryptoError):
+    except ValueError, CryptoError:
         raise SealedFileError(f"{file} is damaged: take it from your safe") from None
 
 

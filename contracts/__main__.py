@@ -178,7 +178,7 @@ def main() -> None:
     except OSError as error:  # a port that is in use, a disk that is full
         click.echo(f"Error: {error.strerror or error}", err=True)
         sys.exit(1)
-    except (click.Abort, KeyboardInterrupt):
+    except click.Abort, KeyboardInterrupt:
         click.echo("interrupted", err=True)
         sys.exit(1)
     sys.exit(code if isinstance(code, int) else 0)

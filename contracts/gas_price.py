@@ -17,7 +17,7 @@ class GasPrice(NamedTuple):
     fee: int
     tip: int
 
-    def raised(self) -> "GasPrice":
+    def raised(self) -> GasPrice:
         """Return the price for a replacement transaction: nodes require a tenth more of both."""
         percent = _FEE_STEP_PERCENT
         return GasPrice(self.fee * percent // 100 + 1, self.tip * percent // 100 + 1)

@@ -58,7 +58,7 @@ def reason(data: bytes) -> str:
         if not types:
             return name
         said = ", ".join(_shown(one) for one in decode(types, content))
-    except (KeyError, DecodingError):
+    except KeyError, DecodingError:
         return f"an unknown error: {_short('0x' + data.hex())}"
     return f"{name}({said})"
 

@@ -36,7 +36,7 @@ class Environment:
 def _queued_ns() -> int:
     try:
         return int(Path("/proc/thread-self/schedstat").read_bytes().split()[1])
-    except (OSError, LookupError, ValueError):
+    except OSError, LookupError, ValueError:
         return 0
 
 

@@ -9,7 +9,7 @@ import os
 import socket
 import time
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.node.watchdog import allow_long_work
 
@@ -29,8 +29,6 @@ _PASSING: Final = frozenset(
 _PAUSE_SECONDS: Final = 0.25
 _TELL_SECONDS: Final = 30.0
 
-_Result = TypeVar("_Result")
-
 
 class WaitLimitError(ValueError):
     """The environment variable that limits the wait has no valid value."""
@@ -45,7 +43,7 @@ def is_passing(error: BaseException) -> bool:
     return error.__cause__ is not None and is_passing(error.__cause__)
 
 
-def wait_out(attempt: Callable[[], _Result], tell: Callable[[str], object]) -> _Result:
+def wait_out[Result](attempt: Callable[[], Result], tell: Callable[[str], object]) -> Result:
     """Call `attempt` until it raises no passing error, and return its result. This blocks.
 
     `tell` gets the error's text at first, when it changes, and every 30 seconds. The last error is

@@ -2,13 +2,9 @@
 
 from collections import OrderedDict, deque
 from collections.abc import Hashable, Iterator
-from typing import Generic, TypeVar
-
-Owner = TypeVar("Owner", bound=Hashable)
-Item = TypeVar("Item")
 
 
-class RoundRobin(Generic[Owner, Item]):
+class RoundRobin[Owner: Hashable, Item]:
     """Keeps one first-in, first-out queue for each owner, and takes from them in turn.
 
     If Eve adds a thousand items and Alice then adds one, Alice's item is the second to be taken.

@@ -40,7 +40,7 @@ def stalled_seconds() -> float:
 
 
 @contextmanager
-def watching_loop(loop: "AbstractEventLoop") -> Iterator[None]:
+def watching_loop(loop: AbstractEventLoop) -> Iterator[None]:
     """Count the process as hung if `loop` stops running during the block."""
     timer: Handle
 
@@ -121,5 +121,5 @@ def silent_seconds(file: Path, process: int) -> float:
     try:
         reporter, reported_at = file.read_text().split()
         return time.monotonic() - float(reported_at) if int(reporter) == process else 0.0
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 0.0

@@ -23,7 +23,7 @@ jobs:
     timeout-minutes: 120
     # The tests need Debian's packages, and root for network namespaces and loop devices.
     container:
-      image: python:3.11-bookworm
+      image: python:3.14-bookworm
       options: --privileged --init --shm-size 2g --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -32,7 +32,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -49,16 +49,13 @@ jobs:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    strategy:
-      matrix:
-        python: ["3.11", "3.12", "3.13", "3.14"]
-    container: python:${{ matrix.python }}-bookworm
+    container: python:3.14-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - run: chown -R root:root .
-      - run: make dist PYTHON=python${{ matrix.python }}
+      - run: make dist
       - name: Install the wheel, and run its demo
         run: |
           python -m venv /tmp/installed
@@ -66,7 +63,7 @@ jobs:
           cd /tmp && installed/bin/quorumbook demo --once
       - uses: actions/upload-artifact@v4
         with:
-          name: wheels-${{ matrix.python }}
+          name: wheels
           path: dist
 
   vulnerabilities:

@@ -66,7 +66,7 @@ def follow(
 @dataclass(frozen=True, slots=True)
 class _Running:
     name: str
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
     log: Path
     findings: Path
     prefix: str

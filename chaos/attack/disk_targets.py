@@ -124,7 +124,7 @@ def judge_journal(inputs: Sequence[bytes]) -> None:
         _judge_record(data)
         try:
             journal = recover(OneSegment(data), _FOLDER)
-        except (JournalDamageError, NewerJournalError):
+        except JournalDamageError, NewerJournalError:
             continue
         if sum(len(entry[0]) for entry in journal.entries) > len(data):
             raise BrokenPromiseError(f"{len(journal.entries)} entries out of {len(data)} bytes")
@@ -140,7 +140,7 @@ def _judge_record(data: bytes) -> None:
             header = decode_header(_PATH, data)
             for _ in SegmentReader(_PATH, data, header, last=False):
                 pass
-        except (JournalDamageError, NewerJournalError):
+        except JournalDamageError, NewerJournalError:
             return
 
 
@@ -149,7 +149,7 @@ def judge_meta(inputs: Sequence[bytes]) -> None:
     for data in inputs:
         try:
             meta = decode_meta(data)
-        except (ValueError, NewerVersionError):
+        except ValueError, NewerVersionError:
             continue
         if meta.encode() != data:
             raise BrokenPromiseError("a description was read that encodes to other bytes")
@@ -167,7 +167,7 @@ def judge_genesis(inputs: Sequence[bytes]) -> None:
     for data in inputs:
         try:
             genesis = decode_genesis(data)
-        except (ValueError, NewerVersionError):
+        except ValueError, NewerVersionError:
             continue
         if genesis.encode() != data:
             raise BrokenPromiseError("a genesis was read that encodes to other bytes")

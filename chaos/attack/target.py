@@ -44,7 +44,7 @@ class Target:
     judge: Judge
     repair: Callable[[bytes], bytes] | None = None
     """Corrects checksums, so that the bytes after them are read."""
-    verdict: Callable[["Forms", bytes], Any] | None = None
+    verdict: Callable[[Forms, bytes], Any] | None = None
     """The result of one form of the core for an input; None if there is only one form."""
     converse: Callable[[], Conversation] | None = None
     """Begins a conversation; None where a fresh decoder for each input costs little."""

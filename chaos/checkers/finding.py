@@ -67,7 +67,7 @@ class Findings:
         if not self.counts[kind]:
             self.add(LOOKED, f"no {kind} to look at")
 
-    def take(self, other: "Findings") -> None:
+    def take(self, other: Findings) -> None:
         """Add the findings and counts of `other`."""
         for invariant, count in other.found.items():
             self.found[invariant] = self.found.get(invariant, 0) + count

@@ -27,7 +27,7 @@ class NodeLog(NamedTuple):
     last_index: int
     last_term: int
     committed: int
-    hashes: "array[int]"
+    hashes: array[int]
 
     @property
     def name(self) -> str:

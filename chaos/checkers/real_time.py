@@ -82,7 +82,7 @@ class _Columns:
         self._sessions = list(table.sessions)
         for rows in table.sessions.values():
             self._starts.append(len(self.places))
-            self.places.extend(map(place_of, rows.index, rows.position))
+            self.places.extend(map(place_of, rows.index, rows.position, strict=True))
             self.invoked_ns.extend(rows.invoked_ns)
             self.returned_ns.extend(rows.returned_ns)
         self._commands = len(self.places)

@@ -92,7 +92,7 @@ def command(
 
 def _fuzz(
     names: Sequence[str], seed: str, seconds: float, jobs: int, engine: str, folder: Path
-) -> "tuple[RunReport, int]":
+) -> tuple[RunReport, int]:
     from quorumbook.chaos.attack import coverage_guided
     from quorumbook.chaos.attack.both_forms import compare
     from quorumbook.chaos.attack.fuzz import fuzz

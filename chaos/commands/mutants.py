@@ -8,7 +8,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 from shlex import quote
 from statistics import median
-from typing import TypeVar
 
 import click
 
@@ -27,8 +26,6 @@ from quorumbook.chaos.shutdown import until_shutdown
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.cluster.runtime.output.source_commit import source_commit
 
-_Tried = TypeVar("_Tried")
-_Came = TypeVar("_Came")
 _LEAST = 25
 _CONTROL_SEEDS = 60
 _MEDIAN_MOST = 50
@@ -183,9 +180,9 @@ def _try_all(
     _at_once(attempt, chosen, trials, processes)
 
 
-def _at_once(
-    attempt: Callable[[_Tried], _Came], tried: Iterable[_Tried], trials: Trials, processes: int
-) -> list[_Came]:
+def _at_once[Tried, Came](
+    attempt: Callable[[Tried], Came], tried: Iterable[Tried], trials: Trials, processes: int
+) -> list[Came]:
     """Call `attempt` for each in threads; stop all if one fails or a signal arrives."""
     with ThreadPoolExecutor(processes) as pool:
         try:

@@ -35,12 +35,12 @@ class _Journal:
         """Return the index of the first entry."""
         return self.entries[0].index if self.entries else 1 << 62
 
-    def add_prefix_from(self, other: "_Journal") -> None:
+    def add_prefix_from(self, other: _Journal) -> None:
         """Add the entries that were truncated after a snapshot, from `other`."""
         first = self.oldest
         self.entries = [one for one in other.entries if one.index < first] + list(self.entries)
 
-    def agrees(self, other: "_Journal", highest: int) -> bool:
+    def agrees(self, other: _Journal, highest: int) -> bool:
         """Return whether it has the same entries as `other` up to the index `highest`."""
         wanted = {entry.index: entry for entry in other.entries if entry.index <= highest}
         mine = [entry for entry in self.entries if entry.index <= highest]

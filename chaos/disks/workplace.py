@@ -166,7 +166,7 @@ def _start_time(process: int) -> int:
     """Return when a process started; 0 when there is none, or when it has ended."""
     try:
         content = Path(f"/proc/{process}/stat").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return 0
     fields = content.rpartition(")")[2].split()
     return 0 if fields[_STATE_FIELD] in _ENDED_STATES else int(fields[_START_TIME_FIELD])

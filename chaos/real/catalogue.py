@@ -36,7 +36,7 @@ class Kind:
     """
     seconds: tuple[float, float]
     """How long it lasts, at least and at most."""
-    apply: Callable[["Context", Random], AbstractAsyncContextManager[str]]
+    apply: Callable[[Context, Random], AbstractAsyncContextManager[str]]
 
 
 CATALOGUE: Final[dict[str, Kind]] = {}

@@ -152,7 +152,7 @@ class ClusterNodes:
         self._damaged.add(number)
         try:
             yield
-        except (UnsuitableError, NoEffectError):
+        except UnsuitableError, NoEffectError:
             self._damaged.discard(number)  # Nothing has to be rebuilt.
             raise
         self._damaged.discard(number)  # Not on the way out of an error: it is not rebuilt then.

@@ -44,7 +44,7 @@ class Phase:
     _waited: dict[int, float] = field(default_factory=dict)
 
     @classmethod
-    async def quiet(cls, kind: str, leader: int, cluster: ClusterNodes) -> "Phase":
+    async def quiet(cls, kind: str, leader: int, cluster: ClusterNodes) -> Phase:
         """Let the clients trade without faults for a while, for comparison."""
         phase = cls(kind, leader, await _term(cluster), monotonic_ns())
         await asyncio.sleep(QUIET_SECONDS)

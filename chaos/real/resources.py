@@ -40,7 +40,7 @@ class Resources:
         stdout: Stream = _NOWHERE,
         stderr: Stream = _NOWHERE,
         environment: Mapping[str, str] | None = None,
-    ) -> tuple["subprocess.Popen[bytes]", int]:
+    ) -> tuple[subprocess.Popen[bytes], int]:
         """Start a process that no signal to this one reaches; return it and its ticket."""
         started: list[subprocess.Popen[bytes]] = []
         ticket = self.add(what, lambda: _end(started))
@@ -88,7 +88,7 @@ class Resources:
         return [what for what, _ in self._undo.values()]
 
 
-def _end(started: "list[subprocess.Popen[bytes]]") -> None:
+def _end(started: list[subprocess.Popen[bytes]]) -> None:
     for process in started:
         process.kill()
         process.wait(_END_SECONDS)

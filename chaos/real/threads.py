@@ -2,12 +2,9 @@
 
 import asyncio
 from collections.abc import Callable
-from typing import TypeVar
-
-_T = TypeVar("_T")
 
 
-async def run_in_threads(*works: Callable[[], _T]) -> list[_T]:
+async def run_in_threads[T](*works: Callable[[], T]) -> list[T]:
     """Call each of `works` in a thread of its own and return the results.
 
     If the caller is cancelled meanwhile, it still waits for all of them: otherwise a thread could

@@ -24,7 +24,7 @@ _DETACH_SECONDS: Final = 10.0
 class Tracer:
     """One strace process and its output."""
 
-    def __init__(self, process: "subprocess.Popen[bytes]", output: Path) -> None:
+    def __init__(self, process: subprocess.Popen[bytes], output: Path) -> None:
         """Watch `process`, which writes to `output`."""
         self._process = process
         self._output = output

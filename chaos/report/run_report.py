@@ -54,7 +54,7 @@ class Operations(msgspec.Struct):
     altered: int = 0
     diverged: int = 0
 
-    def add(self, more: "Operations") -> None:
+    def add(self, more: Operations) -> None:
         """Count those of another run, too."""
         for name in self.__struct_fields__:
             setattr(self, name, getattr(self, name) + getattr(more, name))

@@ -22,9 +22,9 @@ class Cases(Sequence[Case]):
     def __getitem__(self, at: int) -> Case: ...
 
     @overload
-    def __getitem__(self, at: slice) -> "Cases": ...
+    def __getitem__(self, at: slice) -> Cases: ...
 
-    def __getitem__(self, at: int | slice) -> "Case | Cases":
+    def __getitem__(self, at: int | slice) -> Case | Cases:
         """Return one case, or those of a part of the seeds."""
         if isinstance(at, slice):
             return Cases(self._seeds[at], self._like)

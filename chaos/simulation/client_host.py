@@ -31,7 +31,7 @@ class ClientHost:
         self,
         world: World,
         number: int,
-        key: "SigningKey",
+        key: SigningKey,
         workloads: tuple[Workload, ...],
         knowledge: Knowledge,
         random: Random,
@@ -59,7 +59,7 @@ class ClientHost:
         self.session: TradeSession
         self.loop.run_inside(lambda: self._make_session(setting, key))
 
-    def _make_session(self, setting: Setting, key: "SigningKey") -> None:
+    def _make_session(self, setting: Setting, key: SigningKey) -> None:
         addresses = [Address(*address) for address in setting.client_addresses]
         self._random.shuffle(addresses)
         self.session = TradeSession(

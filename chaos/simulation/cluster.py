@@ -80,7 +80,7 @@ class Cluster(World):
         self,
         seed: int,
         nodes: int,
-        invariants: tuple[Callable[["Cluster"], Checker], ...],
+        invariants: tuple[Callable[[Cluster], Checker], ...],
         *,
         record: bool,
         timing: Timing | None = None,

@@ -20,7 +20,7 @@ _PATIENCE_SECONDS: Final = 30.0
 """A restarted settler needs over ten seconds to tell a lost deposit from a provider's lag."""
 
 
-def end_in_disaster(cluster: "Cluster", settlement: Settlement, random: Random) -> None:
+def end_in_disaster(cluster: Cluster, settlement: Settlement, random: Random) -> None:
     """Strike a cluster that is at rest, while its settlers and their providers fail."""
     if not (settlement.is_open and settlement.can_halt) or _is_halted(cluster):
         return
@@ -39,7 +39,7 @@ def end_in_disaster(cluster: "Cluster", settlement: Settlement, random: Random) 
     _require(cluster, lambda: _is_halted(cluster), f"it is not halted after {what}")
 
 
-def _lose_deposit(cluster: "Cluster", settlement: Settlement, random: Random) -> None:
+def _lose_deposit(cluster: Cluster, settlement: Settlement, random: Random) -> None:
     chain, vault = settlement.chain, cluster.replay.venue.state.vault
     assert vault is not None
     chain.stall_finality()
@@ -52,11 +52,11 @@ def _lose_deposit(cluster: "Cluster", settlement: Settlement, random: Random) ->
         chain.send(lambda changed: changed.deposit(address_of(2), 2_000_000))
 
 
-def _is_halted(cluster: "Cluster") -> bool:
+def _is_halted(cluster: Cluster) -> bool:
     return cluster.replay.venue.state.venue_pause.level == PauseLevel.HALTED
 
 
-def _require(cluster: "Cluster", holds: Callable[[], bool], what: str) -> None:
+def _require(cluster: Cluster, holds: Callable[[], bool], what: str) -> None:
     for _ in range(round(_PATIENCE_SECONDS / _STEP_SECONDS)):
         if cluster.violation is not None or holds():
             return

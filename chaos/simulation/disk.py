@@ -213,7 +213,7 @@ class SimulatedDisk(FileSystem):
             for file in self._open.values()
         )
 
-    def after_power_loss(self) -> "SimulatedDisk":
+    def after_power_loss(self) -> SimulatedDisk:
         """Return a disk with the minimum that a power loss would leave."""
         left = SimulatedDisk(self._random)
         for name, file in self._durable_names.items():

@@ -41,19 +41,19 @@ class Watcher(Protocol):
     def note(self, lane: str, kind: str, text: str) -> None:
         """Add an event to the timeline."""
 
-    def started(self, host: "Host") -> None:
+    def started(self, host: Host) -> None:
         """Handle a new node, before anything happens in it."""
 
-    def stopped_itself(self, host: "Host", event: str, error: BaseException | None) -> None:
+    def stopped_itself(self, host: Host, event: str, error: BaseException | None) -> None:
         """Handle a node that has ended its own process."""
 
-    def broke_promise(self, host: "Host", what: str) -> None:
+    def broke_promise(self, host: Host, what: str) -> None:
         """Handle a node that relies on data that is not durable.
 
         Or one that continues after a disk failure.
         """
 
-    def refused_to_start(self, host: "Host", error: Exception) -> None:
+    def refused_to_start(self, host: Host, error: Exception) -> None:
         """Handle a node that found its disk unusable."""
 
     def uncaught(self, who: str, report: dict[str, Any]) -> None:
@@ -65,7 +65,7 @@ class VirtualDiskThread:
 
     def __init__(
         self,
-        host: "Host",
+        host: Host,
         done: Callable[[Flush, int], None],
         failed: Callable[[BaseException], None],
     ) -> None:

@@ -32,7 +32,7 @@ class MarketWatcher:
                 async for ticker in await self._reader.follow(TickerFeed(self._reader, MARKET)):
                     self.sequences[0] = ticker.sequence
                     self._tell(ticker)
-            except (SubscriptionRefusedError, NotConnectedError):
+            except SubscriptionRefusedError, NotConnectedError:
                 await asyncio.sleep(_PAUSE_SECONDS)
 
     async def watch_orders(self) -> None:
@@ -42,5 +42,5 @@ class MarketWatcher:
                 async for queues in await self._reader.follow(OrderFeed(self._reader, MARKET)):
                     self.sequences[1] = queues.sequence
                     self._tell(queues)
-            except (SubscriptionRefusedError, NotConnectedError):
+            except SubscriptionRefusedError, NotConnectedError:
                 await asyncio.sleep(_PAUSE_SECONDS)

@@ -21,7 +21,7 @@ class VirtualServer:
 
     def __init__(
         self,
-        network: "Network",
+        network: Network,
         loop: VirtualLoop,
         factory: Callable[[], asyncio.Protocol],
         address: tuple[str, int],
@@ -205,12 +205,12 @@ def _tell(loop: VirtualLoop, callback: Callable[..., None], *arguments: object) 
     loop.call_soon(callback, *arguments)
 
 
-def _refuse(connected: "asyncio.Future[Any]", host: str, port: int) -> None:
+def _refuse(connected: asyncio.Future[Any], host: str, port: int) -> None:
     if not connected.done():
         connected.set_exception(ConnectionRefusedError(111, f"nobody listens at {host}:{port}"))
 
 
-def _connect(connected: "asyncio.Future[Any]", stream: VirtualStream) -> None:
+def _connect(connected: asyncio.Future[Any], stream: VirtualStream) -> None:
     if connected.done():
         stream.abort()
     else:

@@ -29,7 +29,7 @@ class ReaderHost:
     """One key that sends queries and subscribes until stopped; it never writes."""
 
     def __init__(
-        self, world: World, number: int, key: "SigningKey", accounts: int, random: Random
+        self, world: World, number: int, key: SigningKey, accounts: int, random: Random
     ) -> None:
         """Own a machine; nothing is connected before `open`."""
         self.number = number
@@ -66,7 +66,7 @@ class ReaderHost:
         self._watcher: MarketWatcher | None = None
         self.loop.run_inside(lambda: self._make_reader(world.setting, key))
 
-    def _make_reader(self, setting: Setting, key: "SigningKey") -> None:
+    def _make_reader(self, setting: Setting, key: SigningKey) -> None:
         addresses = [Address(*address) for address in setting.client_addresses]
         self._random.shuffle(addresses)
         luck = self._random.random()
@@ -151,7 +151,7 @@ class ReaderHost:
             following = Following(self._world.log, *self._stream)
             try:
                 await self._follow_once(following)
-            except (SubscriptionRefusedError, NotConnectedError):
+            except SubscriptionRefusedError, NotConnectedError:
                 self.following = None  # What came is judged already; a new one begins from now on.
                 await asyncio.sleep(_PAUSE_SECONDS)
 

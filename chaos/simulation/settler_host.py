@@ -170,7 +170,7 @@ class SettlerHost:
             )
             self._world.violate(ViolationError("batches wait for the backups", what))
 
-    def _ended(self, run: "asyncio.Task[None]") -> None:
+    def _ended(self, run: asyncio.Task[None]) -> None:
         """Report a settler that has ended itself: it never should."""
         report = {"message": "it ended", "exception": run.exception()}
         self._world.uncaught(self._name, report)

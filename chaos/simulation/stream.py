@@ -53,7 +53,7 @@ class VirtualStream(asyncio.Transport):
     Writes become segments, in order, and arrive on the loop of its process.
     """
 
-    peer: "VirtualStream"
+    peer: VirtualStream
 
     def __init__(self, network: Carrier, loop: VirtualLoop, remote_host: str) -> None:
         """Create one end for `loop`; its other end is at `remote_host`."""

@@ -17,15 +17,15 @@ from quorumbook.chaos.simulation.scheduler import Scheduler
 class Ports(Protocol):
     """The part of the network that a loop uses."""
 
-    loops: "list[VirtualLoop]"
+    loops: list[VirtualLoop]
 
     def listen(
-        self, loop: "VirtualLoop", factory: Callable[[], asyncio.Protocol], host: str, port: int
+        self, loop: VirtualLoop, factory: Callable[[], asyncio.Protocol], host: str, port: int
     ) -> object:
         """Listen at an address, and return the server."""
 
     async def dial(
-        self, loop: "VirtualLoop", factory: Callable[[], asyncio.Protocol], host: str, port: int
+        self, loop: VirtualLoop, factory: Callable[[], asyncio.Protocol], host: str, port: int
     ) -> tuple[asyncio.Transport, asyncio.Protocol]:
         """Connect to an address."""
 
@@ -100,7 +100,7 @@ class VirtualLoop(asyncio.AbstractEventLoop):
                 context.run(handle.callback, *handle.arguments)
         except ProcessEndedError:
             assert not self.alive
-        except (SystemExit, KeyboardInterrupt):
+        except SystemExit, KeyboardInterrupt:
             raise
         except BaseException as error:  # noqa: BLE001 - what a loop does
             message = f"Exception in callback {handle.callback!r}"
@@ -196,11 +196,11 @@ class VirtualLoop(asyncio.AbstractEventLoop):
 
     # Tasks and threads.
 
-    def create_future(self) -> "asyncio.Future[Any]":
+    def create_future(self) -> asyncio.Future[Any]:
         """Return a future of this loop."""
         return asyncio.Future(loop=self)
 
-    def create_task(self, coro: Any, **options: Any) -> "asyncio.Task[Any]":
+    def create_task(self, coro: Any, **options: Any) -> asyncio.Task[Any]:
         """Start a coroutine."""
         task = asyncio.Task(coro, loop=self, **options)
         self._tasks.append(task)
@@ -208,7 +208,7 @@ class VirtualLoop(asyncio.AbstractEventLoop):
 
     def run_in_executor(
         self, executor: object, func: Callable[..., Any], *args: Any
-    ) -> "asyncio.Future[Any]":
+    ) -> asyncio.Future[Any]:
         """Run `func` some time later, as a thread would, and report to the loop."""
         del executor
         future = self.create_future()
@@ -285,7 +285,7 @@ def new_loop(
     return loop
 
 
-def _settle(future: "asyncio.Future[Any]", result: object, error: Exception | None) -> None:
+def _settle(future: asyncio.Future[Any], result: object, error: Exception | None) -> None:
     if future.done():
         return
     if error is not None:

@@ -3,7 +3,7 @@
 import hmac
 import secrets
 from base64 import urlsafe_b64decode, urlsafe_b64encode
-from typing import Final, Self, TypeVar
+from typing import Final, Self
 
 import msgspec
 
@@ -14,7 +14,6 @@ TICKET_SECONDS: Final = 90
 OWNER_SECONDS: Final = 300
 """How long a ticket lasts if the owner must confirm it. Before it is placed, it is looked up."""
 _SIGNATURE_DIGITS: Final = 16
-_Form = TypeVar("_Form")
 
 
 class Ticket(msgspec.Struct, array_like=True, frozen=True):
@@ -77,7 +76,9 @@ def signed_text(ticket: msgspec.Struct, key: ApiKey, kind: str = "ticket") -> st
     return f"{terms}.{_signature(key, kind, terms)}"
 
 
-def read_signed(text: str, key: ApiKey, form: type[_Form], kind: str = "ticket") -> _Form | None:
+def read_signed[Form](
+    text: str, key: ApiKey, form: type[Form], kind: str = "ticket"
+) -> Form | None:
     """Return the ticket of `signed_text`; None for any other text."""
     terms, _, signature = text.strip().partition(".")
     if not text.isascii() or not hmac.compare_digest(signature, _signature(key, kind, terms)):

@@ -7,7 +7,7 @@ from abc import ABC, abstractmethod
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
-from typing import Any, Final, Literal, NamedTuple, TypeVar
+from typing import Any, Final, Literal, NamedTuple
 
 from quorumbook.client.errors import ClientError
 
@@ -20,7 +20,6 @@ _VERSIONS: Final = (
     "CREATE TABLE IF NOT EXISTS schema_versions (name TEXT PRIMARY KEY, version BIGINT NOT NULL)"
 )
 
-_Done = TypeVar("_Done")
 Row = tuple[Any, ...]
 Kind = Literal["sqlite", "postgresql"]
 
@@ -141,12 +140,12 @@ class Transaction(ABC):
         self.lock(name)
         return True
 
-    def between_readers(
+    def between_readers[Done](
         self,
         name: str,
-        work: Callable[[], _Done],
+        work: Callable[[], Done],
         on_wait: Callable[[], object],  # noqa: ARG002 - SQLite's readers block nobody
-    ) -> _Done:
+    ) -> Done:
         """Take the lock `name` and do `work`, which needs tables to itself, such as DROP TABLE.
 
         In PostgreSQL, everybody queues up behind a statement that waits for a long reader, such as

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any, Final, Generic, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.client.errors import ArgumentError
 
-Item = TypeVar("Item")
 _LISTED_MOST: Final = 500
 
 
-class Page(NamedTuple, Generic[Item]):
+class Page[Item](NamedTuple):
     """Items, and what the next query needs to go on behind them; "" at the end."""
 
     items: Sequence[Item]
@@ -51,7 +50,9 @@ class Order(NamedTuple):
         return [int(part) for part in parts]
 
 
-def all_items(ask: Callable[..., Page[Item]], *arguments: Any, **options: Any) -> Iterator[Item]:  # noqa: ANN401 - those of `ask`
+def all_items[Item](
+    ask: Callable[..., Page[Item]], *arguments: object, **options: object
+) -> Iterator[Item]:
     """Yield what all pages of a question have: `all_items(history.fills, 7, market=1)`."""
     cursor = ""
     while True:
@@ -62,7 +63,7 @@ def all_items(ask: Callable[..., Page[Item]], *arguments: Any, **options: Any) -
             return
 
 
-def full_page(ask: Callable[..., Page[Item]], *, limit: int, cursor: str = "") -> Page[Item]:
+def full_page[Item](ask: Callable[..., Page[Item]], *, limit: int, cursor: str = "") -> Page[Item]:
     """Return a page that is short only at the end, however many questions that takes."""
     items: list[Item] = []
     while True:
@@ -78,7 +79,9 @@ def cursor_of(values: Sequence[int]) -> str:
     return "-".join(map(str, values))
 
 
-def in_lists(values: Sequence[Item], place: str = "?") -> Iterator[tuple[str, Sequence[Item]]]:
+def in_lists[Item](
+    values: Sequence[Item], place: str = "?"
+) -> Iterator[tuple[str, Sequence[Item]]]:
     """Yield as many values at a time as one statement may have, each time with their places."""
     for start in range(0, len(values), _LISTED_MOST):
         some = values[start : start + _LISTED_MOST]

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 from zlib import crc32
 
 from quorumbook.client.history.driver import (
@@ -67,7 +67,6 @@ _USE_INDEXES: Final = "; ".join(
     for name in ("enable_sort", "enable_seqscan", "enable_bitmapscan", "jit")
 )
 _USE_BITMAPS: Final = f"{_USE_INDEXES}; SET LOCAL enable_bitmapscan = on"
-_Done = TypeVar("_Done")
 _LOCKS: Final = 0x51424B  # Keeps our locks apart from those of other programs in the database.
 _ANY_TEXT: Final = ("UTF8", "SQL_ASCII")
 """Encodings that store every character. SQL_ASCII keeps the bytes of UTF-8 as they come."""
@@ -186,9 +185,9 @@ class PostgresqlTransaction(Transaction):
         statement = "SELECT pg_try_advisory_xact_lock(?::int, ?::int)"
         return self.row(statement, _lock_key(name)) == (True,)
 
-    def between_readers(
-        self, name: str, work: Callable[[], _Done], on_wait: Callable[[], object]
-    ) -> _Done:
+    def between_readers[Done](
+        self, name: str, work: Callable[[], Done], on_wait: Callable[[], object]
+    ) -> Done:
         """Take the lock `name` and do `work`, as soon as no other transaction is in its way."""
         self.execute("SAVEPOINT between_readers")
         while True:
@@ -196,7 +195,7 @@ class PostgresqlTransaction(Transaction):
                 self.lock(name)
                 self.execute(f"SET LOCAL lock_timeout = {_TABLE_WAIT_MS}")
                 return work()
-            except (psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected):
+            except psycopg.errors.LockNotAvailable, psycopg.errors.DeadlockDetected:
                 self.execute("ROLLBACK TO between_readers")  # This also releases the locks.
             on_wait()
             time.sleep(_TABLE_RETRY_SECONDS)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.database import DatabaseUnavailableError, Transaction, WaitLimits
@@ -22,7 +22,6 @@ from quorumbook.client.history.records import (
 )
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
-Record = TypeVar("Record", bound=tuple[Any, ...])
 LIMIT_MOST: Final = 100_000
 ROWS_A_PAGE_MAX: Final = 5_000
 """How many rows a page looks at, if no index leads to those that it wants."""
@@ -54,7 +53,7 @@ class Part(NamedTuple):
     """How many; 0 for ROWS_A_PAGE_MAX."""
 
 
-def read_parts(
+def read_parts[Record: tuple[Any, ...]](
     reading: Reading,
     record: type[Record],
     find_parts: Callable[[Transaction], Sequence[Part]],
@@ -85,7 +84,7 @@ def read_parts(
     return Page([*page.items, *rest.items], rest.cursor)
 
 
-def _read_part(
+def _read_part[Record: tuple[Any, ...]](
     transaction: Transaction, record: type[Record], part: Part, order: Order, limit: int
 ) -> Page[Record]:
     if part.has_moved_months:
@@ -119,7 +118,7 @@ def _read_part(
     return Page(items, cursor_of([*before, ordinal]))
 
 
-def read_page(
+def read_page[Record: tuple[Any, ...]](
     transaction: Transaction,
     record: type[Record],
     names: Sequence[str],

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.record_types.records import (
@@ -18,8 +18,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from quorumbook.client.streams.reader_interfaces import Asker
-
-_Record = TypeVar("_Record", EventRecord, MarketRecord)
 
 
 class NamedMarkets:
@@ -51,9 +49,9 @@ class NamedMarkets:
             self._events[event] = _only("event", event, found)
         return self._events[event]
 
-    async def _named(
-        self, kind: str, name: str, subject: int, parse: Callable[[bytes], list[_Record]]
-    ) -> list[_Record]:
+    async def _named[Record: (EventRecord, MarketRecord)](
+        self, kind: str, name: str, subject: int, parse: Callable[[bytes], list[Record]]
+    ) -> list[Record]:
         """Return the records with a name. The archive is only searched if no other has it."""
         if self._reader is None:
             raise ArgumentError(kind, name, "a number")

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from functools import partial
 from random import Random
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from quorumbook.client.errors import (
     ClientError,
@@ -45,7 +45,6 @@ if TYPE_CHECKING:
     from quorumbook.client.transport.tls import Tls
 
 __all__ = ["Answer", "Reader"]
-Followed = TypeVar("Followed", bound=Feed)
 CLOSED = "the client was closed: `await client.open()` comes first"
 STREAMS_PER_CONNECTION = 1_000
 """Of single accounts and markets. A node allows 1,024 streams of any kind."""
@@ -337,7 +336,7 @@ class Reader:
         reader = self.with_room(stream)
         return await reader.follow(Subscription(reader, feed, stream, with_depth=with_depth))
 
-    async def follow(self, subscription: Followed) -> Followed:
+    async def follow[Followed: Feed](self, subscription: Followed) -> Followed:
         """Begin a subscription that may have a position to resume from.
 
         Raises ValueError when a number does not fit into its field.
@@ -464,5 +463,5 @@ class Reader:
     async def _reconnect(self) -> None:
         try:
             await self.connected()
-        except (ClientError, asyncio.CancelledError):
+        except ClientError, asyncio.CancelledError:
             return  # `_connect_done` goes on from here.

@@ -1,12 +1,10 @@
 """What subscriptions and lookups need from the `Reader` that owns them."""
 
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.answers import Answer
 from quorumbook.client.transport.loop_binding import LoopBinding
-
-_Feed_contra = TypeVar("_Feed_contra", contravariant=True)
 
 
 class Asker(Protocol):
@@ -16,15 +14,15 @@ class Asker(Protocol):
         """Return all records of a subject."""
 
 
-class FeedOwner(Protocol[_Feed_contra]):
+class FeedOwner[Followed](Protocol):
     """Holds the connection on which feeds arrive."""
 
     binding: LoopBinding
 
-    def forget(self, subscription: _Feed_contra) -> None:
+    def forget(self, subscription: Followed) -> None:
         """Route nothing more to `subscription`."""
 
-    def unsubscribe(self, subscription: _Feed_contra) -> None:
+    def unsubscribe(self, subscription: Followed) -> None:
         """End a subscription at the node."""
 
     def take_gap(self, gap: StreamGap) -> None:
@@ -34,17 +32,17 @@ class FeedOwner(Protocol[_Feed_contra]):
         """Close the connection and resume at another node."""
 
 
-class SubscriptionOwner(FeedOwner[_Feed_contra], Protocol[_Feed_contra]):
+class SubscriptionOwner[Followed](FeedOwner[Followed], Protocol):
     """Can also request a single stream again."""
 
     @property
     def other_nodes(self) -> int:
         """The number of nodes besides the connected one."""
 
-    def resubscribe(self, subscription: _Feed_contra) -> None:
+    def resubscribe(self, subscription: Followed) -> None:
         """Request a stream again."""
 
-    def begin_anew(self, subscription: _Feed_contra) -> None:
+    def begin_anew(self, subscription: Followed) -> None:
         """Request the current depth instead of changes to the last one."""
 
     def look_elsewhere(self, rounds: int) -> None:

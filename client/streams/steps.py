@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Awaitable, Callable
-from typing import TypeVar
-
-Item = TypeVar("Item")
 
 
-class Steps(AsyncIterator[Item]):
+class Steps[Item](AsyncIterator[Item]):
     """Yields what `step` returns, until that raises StopAsyncIteration.
 
     No generator: the end of an event loop closes those, and whoever goes on in the next loop would

@@ -12,7 +12,7 @@ import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable
 from contextlib import asynccontextmanager, suppress
 from random import Random
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.client.errors import ClientError, NotConfirmedError, NotConnectedError
 from quorumbook.client.record_types.confirmation_records import parse_confirmation
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from quorumbook.client.timing import ClientTiming
     from quorumbook.client.transport.tls import Tls
 
-Found = TypeVar("Found")
 SWITCH_SECONDS: Final = 5.0
 """For how long the answer counts that commands need no signatures."""
 NOTICE_NS: Final = 60 * 10**9
@@ -155,7 +154,7 @@ class TwoNodes:
             )
         self._nodes.unconfirmed_at_ns = 0
 
-    async def agreed(
+    async def agreed[Found](
         self, ask: Callable[[Reader], Awaitable[tuple[Hashable, int, Found]]]
     ) -> Found:
         """Return a result that enough nodes give. Raises NotConfirmedError after the reply time.
@@ -191,7 +190,7 @@ class TwoNodes:
         )
 
     @asynccontextmanager
-    async def _asking(
+    async def _asking[Found](
         self, ask: Callable[[Reader], Awaitable[Found]]
     ) -> AsyncIterator[asyncio.Queue[tuple[Address, tuple[bytes, int, Found] | ClientError]]]:
         """Ask every node again and again during a block. Answers have its cluster and number."""

@@ -53,7 +53,7 @@ def addresses_of(places: Sequence[tuple[str, int]]) -> list[Address]:
     """Return the addresses of nodes that a program has named. Raises ArgumentError."""
     try:
         found = [Address(host.strip("[]"), port) for host, port in places]
-    except (AttributeError, TypeError, ValueError):
+    except AttributeError, TypeError, ValueError:
         found = []
     if not found:
         raise ArgumentError("addresses", places, "a list of (host, port), one at least")

@@ -11,7 +11,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from random import Random
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client.errors import NotConnectedError
 from quorumbook.client.record_types.member_records import parse_members
@@ -27,7 +27,6 @@ from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.encoding import encode_query
 from quorumbook.node.protocol.fields import field_i64
 
-Found = TypeVar("Found")
 _REDIRECTS_IN_A_ROW = 4
 _ROUNDS_BEFORE_RECALL = 6
 """An election is usually over sooner, and is not slowed by the addresses of removed nodes."""
@@ -121,7 +120,9 @@ class LeaderFinder:
         """Try the address that was tried last only after all others."""
         self._addresses.rotate(-1)
 
-    async def find(self, log_in: Callable[[Address], Awaitable[Found]], seconds: float) -> Found:
+    async def find[Found](
+        self, log_in: Callable[[Address], Awaitable[Found]], seconds: float
+    ) -> Found:
         """Return what `log_in` returns at the first node where it works.
 
         Raises NotConnectedError when none did within `seconds`; errors of `log_in` other than
@@ -177,7 +178,7 @@ class LeaderFinder:
         seconds = min(timing.backoff_least * growth, timing.backoff_most)
         await asyncio.sleep(seconds * self._random.uniform(0.5, 1.0))
 
-    async def _follow(self, log_in: Callable[[Address], Awaitable[Found]]) -> Found:
+    async def _follow[Found](self, log_in: Callable[[Address], Awaitable[Found]]) -> Found:
         """Try the first address, and where it redirects to."""
         for _ in range(_REDIRECTS_IN_A_ROW):
             try:

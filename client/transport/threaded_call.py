@@ -7,12 +7,10 @@ import threading
 from collections.abc import Coroutine
 from concurrent.futures import CancelledError
 from contextlib import suppress
-from typing import Any, Generic, TypeVar
-
-Result = TypeVar("Result")
+from typing import Any
 
 
-class ThreadedCall(Generic[Result]):
+class ThreadedCall[Result]:
     """Work that a loop does while the thread that asked for it waits.
 
     Unlike asyncio's own way, a signal handler may make another call while its thread waits: that

@@ -7,11 +7,8 @@ import ssl
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
-from typing import TypeVar
 
 from quorumbook.client.errors import KeyFileError
-
-_Protocol = TypeVar("_Protocol", bound=asyncio.Protocol)
 
 
 def client_context(authorities: Path | str) -> ssl.SSLContext:
@@ -40,13 +37,13 @@ def context_of(tls: Tls) -> ssl.SSLContext | None:
     return client_context(tls) if isinstance(tls, Path | str) else tls
 
 
-async def connect_with_tls(
-    protocol: Callable[[], _Protocol],
+async def connect_with_tls[Protocol: asyncio.Protocol](
+    protocol: Callable[[], Protocol],
     ip_address: str,
     port: int,
     context: ssl.SSLContext,
     name: str,
-) -> tuple[asyncio.Transport, _Protocol]:
+) -> tuple[asyncio.Transport, Protocol]:
     """Connect to the server with the certificate for `name`. Raises OSError.
 
     This may be cancelled at any moment. If uvloop's `create_connection` is cancelled just as the

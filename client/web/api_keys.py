@@ -21,7 +21,7 @@ _DAY_SECONDS: Final = 86_400
 
 async def create_api_key(
     url: str,
-    wallet: "Wallet",
+    wallet: Wallet,
     budget: Amount,
     *,
     days: int = 30,
@@ -65,7 +65,7 @@ async def create_api_key(
     return f"{made['key']['id']}:{made['secret']}"
 
 
-def _signature(wallet: "Wallet", prepared: Json, terms: Json) -> str:
+def _signature(wallet: Wallet, prepared: Json, terms: Json) -> str:
     from quorumbook.node.wallet.approval import read_approval  # noqa: PLC0415 - needs the extra `wallet`
 
     approval = read_approval(bytes(REGISTER_OWNER) + bytes.fromhex(prepared["approval"]))

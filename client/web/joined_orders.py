@@ -43,7 +43,7 @@ class _SendOnce(Protocol):
 class _Order(NamedTuple):
     body: bytes
     key: str
-    result: "asyncio.Future[_Result]"
+    result: asyncio.Future[_Result]
 
 
 class JoinedOrders:
@@ -184,7 +184,7 @@ class JoinedOrders:
                 if group is self._group:
                     self._group = []
 
-    def _end_group(self, task: "asyncio.Task[None]") -> None:
+    def _end_group(self, task: asyncio.Task[None]) -> None:
         for order in self._tasks.pop(task):
             if not order.result.done():  # The task was cancelled before it sent anything.
                 order.result.set_result(closed_error())

@@ -5,7 +5,7 @@ from collections.abc import AsyncGenerator, Iterable
 from contextlib import aclosing
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Final, Literal, TypeVar
+from typing import Final, Literal
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.search_words import fold
@@ -33,7 +33,6 @@ _NUMBERS_AT_ONCE: Final = 500
 _CANDLES_AT_ONCE: Final = 4_000
 _SECONDS: Final = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}
 _ENDED: Final = frozenset({"closed", "resolved", "voided"})
-_Item = TypeVar("_Item")
 
 
 @dataclass(frozen=True, slots=True)
@@ -225,14 +224,14 @@ class MarketData:
     async def _path(self, market: MarketName) -> str:
         return f"/v1/markets/{await self._number(market)}"
 
-    async def _list(
+    async def _list[Item](
         self,
         path: str,
-        form: type[_Item],
+        form: type[Item],
         limit: int | None,
         query: Json,
         cursor: str | None = None,
-    ) -> Listing[_Item]:
+    ) -> Listing[Item]:
         most = None if limit is None else whole("limit", limit)
         found, next_cursor = await self._api.items(path, query, most, cursor)
         items = Listing.of(form, found)

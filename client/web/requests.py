@@ -115,7 +115,7 @@ class WebApi:
             if len(self._unknown) > _UNKNOWN_KEYS_MAX:
                 del self._unknown[next(iter(self._unknown))]
 
-    def without_retries(self) -> "WebApi":
+    def without_retries(self) -> WebApi:
         """Return the same API, which sends each request only once."""
         return WebApi(self.http, self.key, retry_seconds=0)
 

@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import fields
 from datetime import UTC, datetime, timedelta
 from decimal import Decimal, InvalidOperation
-from typing import Any, Final, NamedTuple, SupportsIndex, TypeVar
+from typing import Any, Final, NamedTuple, SupportsIndex
 
 import msgspec
 
@@ -24,7 +24,6 @@ Moment = datetime | int
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _MS: Final = timedelta(milliseconds=1)
 _EXACT_FLOATS: Final = 1 << 53
-_Form = TypeVar("_Form")
 
 
 class Time(datetime):
@@ -66,14 +65,14 @@ class ProfitPoint(NamedTuple):
     realized: Decimal
 
 
-class Listing(list[_Form]):
+class Listing[Form](list[Form]):
     """The items of a list. If there are more, `next_cursor` is the `cursor` for them."""
 
     next_cursor: str | None = None
     form: type[Any]
 
     @classmethod
-    def of(cls, form: type[_Form], items: Iterable[object]) -> "Listing[_Form]":
+    def of(cls, form: type[Form], items: Iterable[object]) -> Listing[Form]:
         """Return items, also those in JSON, as a list that knows their type. Raises ApiError."""
         listing = cls(read(item, form) for item in items)
         listing.form = form
@@ -85,7 +84,7 @@ class Listing(list[_Form]):
         return {name: [getattr(item, name) for item in self] for name in names}
 
 
-def read(answer: object, form: type[_Form]) -> _Form:
+def read[Form](answer: object, form: type[Form]) -> Form:
     """Return an answer as one of the generated types. Raises ApiError."""
     if type(answer) is form:
         return answer
@@ -139,7 +138,7 @@ def is_missing(value: object) -> bool:
     return value is None or type(value).__name__ in {"NAType", "NaTType"} or value != value  # noqa: PLR0124 - NaN
 
 
-def or_none(value: _Form) -> _Form | None:
+def or_none[Form](value: Form) -> Form | None:
     """Return a value, or None for an empty cell of a table."""
     return None if is_missing(value) else value
 

@@ -4,7 +4,7 @@ import asyncio
 import logging
 from collections.abc import AsyncGenerator, Iterable, Mapping
 from contextlib import aclosing, suppress
-from typing import Any, Final, Literal, NamedTuple, Self, TypeVar
+from typing import Any, Final, Literal, NamedTuple, Self
 from uuid import uuid4
 
 from quorumbook.client.errors import ArgumentError
@@ -32,7 +32,6 @@ Leg = tuple[MarketName, str] | answers.PricedLeg
 """A market and an outcome, or a leg of a preview."""
 _HEARTBEAT_SECONDS: Final = 2.0
 """The exchange waits ten. More frequent ones leave more of that time for an outage."""
-_Form = TypeVar("_Form")
 _log = logging.getLogger(__name__)
 
 
@@ -317,9 +316,9 @@ class WebClient(MarketData):
             async for message in messages:
                 yield message
 
-    async def _write(
-        self, method: str, path: str, body: Json, form: type[_Form], key: str, *, part: str = ""
-    ) -> _Form:
+    async def _write[Form](
+        self, method: str, path: str, body: Json, form: type[Form], key: str, *, part: str = ""
+    ) -> Form:
         """Send a write, and read its answer or one part of it. Every error has its key."""
         key = key or str(uuid4())
         answer = await self.request(method, path, body, idempotency_key=key)

@@ -175,7 +175,7 @@ def main() -> None:
             raise
         _report(error)
         sys.exit(error.exit_code)
-    except (click.Abort, KeyboardInterrupt):
+    except click.Abort, KeyboardInterrupt:
         report_failure(INTERRUPTED)
         sys.exit(FAILED)
     except DeploymentError as error:

@@ -157,7 +157,7 @@ class Releases:
     def _compile(self, folder: Path) -> None:
         self._run(folder, "make", "server")
         if os.environ.get("QUORUMBOOK_PURE") != "1" and not any(folder.glob("*__mypyc*.so")):
-            raise InstallError("the engine was not compiled: apt install gcc python3-dev")
+            raise InstallError("the engine was not compiled: install gcc and Python's headers")
         # The programs' users cannot write bytecode, and would compile at each start.
         self._run(folder, ".venv/bin/python", "-m", "compileall", "-q", *_PACKAGES)
         self._run(folder, "sync", "--file-system", ".")

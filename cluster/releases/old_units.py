@@ -27,7 +27,7 @@ def _old_units(units: Path) -> Iterator[tuple[Path, str, str]]:
     for file in sorted([*units.glob("quorumbook-*.service"), *units.glob("quorumbook-*.d/*.conf")]):
         try:
             text = file.read_text(errors="replace")
-        except (PermissionError, FileNotFoundError):  # Only root reads it, or its link is broken.
+        except PermissionError, FileNotFoundError:  # Only root reads it, or its link is broken.
             continue
         if found := _OLD_START.search(text.replace("\\\n", " ")):
             yield file, text, _NEW_NAMES.get(" ".join(found[1].split()[:2]), "--role-key")

@@ -5,7 +5,7 @@ from concurrent.futures import Future
 from contextlib import closing
 from http.client import BadStatusLine, HTTPException
 from threading import Thread
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import urllib3
 from tenacity import Retrying
@@ -23,7 +23,6 @@ from quorumbook.config.outgoing.messages import (
     url_of,
 )
 
-_Result = TypeVar("_Result")
 _PART_BYTES: Final = 1 << 16
 _FAILURES: Final = (
     (exceptions.SSLError, Failure.CERTIFICATE),
@@ -48,13 +47,13 @@ def fetch_internal(host: str, port: int, path: str, seconds: float) -> Answer:
     return fetch(Request(url, seconds=seconds, retry=Retry.NEVER, is_internal=True))
 
 
-def within(seconds: float, call: Callable[[], _Result]) -> _Result:
+def within[Result](seconds: float, call: Callable[[], Result]) -> Result:
     """Return what `call` returns in time. Raises RequestError if it takes longer.
 
     A socket's timeout starts again with each byte, and does not cover the search for a name. So
     the call runs in a thread, which is left to end by itself.
     """
-    result: Future[_Result] = Future()
+    result: Future[Result] = Future()
 
     def run() -> None:
         try:

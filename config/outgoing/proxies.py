@@ -61,7 +61,7 @@ def is_local(host: str) -> bool:
         return True
     try:
         found = socket.getaddrinfo(name, 0, type=socket.SOCK_DGRAM, flags=socket.AI_NUMERICHOST)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return False  # a name, and not this machine's
     family, kind, protocol, _, place = found[0]
     address = ipaddress.ip_address(str(place[0]).partition("%")[0])

@@ -65,7 +65,7 @@ class Trace(NamedTuple):
     sender: bytes
     to: bytes
     data: bytes
-    calls: "tuple[Trace, ...]"
+    calls: tuple[Trace, ...]
 
 
 class _Context(ExecutionContext):

@@ -92,7 +92,7 @@ def comparable(method: str, answer: Answer) -> Answer:
         return answer
     try:
         return {**answer, "result": _result(method, answer["result"])}
-    except (AttributeError, LookupError, TypeError, ValueError):
+    except AttributeError, LookupError, TypeError, ValueError:
         error = {"code": -32603, "message": f"what makes no sense for {method}"}
         return {"jsonrpc": "2.0", "id": 1, "error": error}
 

@@ -3,7 +3,7 @@
 import re
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.config.chain_providers import provider_name
 from quorumbook.config.outgoing.messages import Answer as Reply
@@ -12,8 +12,7 @@ from quorumbook.contracts.json_rpc import Answer, Call, JsonRpc, NodeError, Post
 from quorumbook.contracts.providers.answers import is_revert, quantity
 from quorumbook.contracts.providers.health import ALARM_SECONDS, BY_URL, CORRECTIONS_MAX, Health
 
-_Result = TypeVar("_Result")
-Asking = Generator[tuple[str, Post], Reply, _Result]
+type Asking[Result] = Generator[tuple[str, Post], Reply, Result]
 """Work that yields a URL and a request. It gets the reply, or a NodeError is thrown into it."""
 
 REST_SECONDS: Final = 60.0

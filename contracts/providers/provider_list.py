@@ -124,7 +124,7 @@ class ProviderList:
 
     def _answers(
         self,
-        attempt: "_Attempt",
+        attempt: _Attempt,
         calls: Sequence[Call],
         first_blocks: dict[str, int],
         haste: Haste | None,
@@ -217,7 +217,7 @@ def _first_usable(
             continue
         for other in refused:
             other.rest()
-        if any(map(_is_old_head, calls, answers)):
+        if any(map(_is_old_head, calls, answers, strict=True)):
             member.rest()  # It may no longer follow the chain.
         return answers
     for answers in refused.values():

@@ -34,7 +34,7 @@ class Acknowledgement(NamedTuple):
     code: int
     filled: int
 
-    def is_met_by(self, other: "Acknowledgement") -> bool:
+    def is_met_by(self, other: Acknowledgement) -> bool:
         """Return whether the reply in the log equals this record in all fields that it has."""
         return all(mine in (_UNGIVEN, theirs) for mine, theirs in zip(self, other, strict=True))
 

@@ -20,7 +20,7 @@ def is_signed(cluster_id: bytes, frame: bytes) -> bool:
     key = frame[ATTEST_PUBLIC_KEY : ATTEST_PUBLIC_KEY + PUBLIC_KEY_SIZE]
     try:
         VerifyKey(key).verify(attestation_statement(cluster_id, frame), frame[ATTEST_SIGNATURE:])
-    except (BadSignatureError, ValueError):
+    except BadSignatureError, ValueError:
         return False
     return True
 

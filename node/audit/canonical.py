@@ -6,7 +6,7 @@ An audit that reused the engine's own objects would share its mistakes: here onl
 
 from collections.abc import Callable, Iterable
 from struct import Struct
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.node.audit.canonical_records import (
     AccountRecord,
@@ -211,17 +211,14 @@ def _count(by_kind: dict[int, list[tuple[int, bytes]]], kind: int, size: int) ->
     return sum(len(content) for _, content in by_kind.get(kind, [])) // size
 
 
-_Record = TypeVar("_Record", bound=tuple[object, ...])
-
-
-def _records(
+def _records[Record: tuple[object, ...]](
     by_kind: dict[int, list[tuple[int, bytes]]],
     kind: int,
     layout: Struct,
-    make: Callable[..., _Record],
-    number_of: Callable[[_Record], int],
-) -> list[_Record]:
-    records: list[_Record] = []
+    make: Callable[..., Record],
+    number_of: Callable[[Record], int],
+) -> list[Record]:
+    records: list[Record] = []
     last = -1
     for page, content in by_kind.get(kind, []):
         if not content or len(content) % layout.size:

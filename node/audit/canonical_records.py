@@ -190,7 +190,7 @@ class GroupRecord(NamedTuple):
     buckets: tuple[int, ...]
 
     @classmethod
-    def of_fields(cls, *fields: int) -> "GroupRecord":
+    def of_fields(cls, *fields: int) -> GroupRecord:
         """Return the record of these fields, the buckets one by one."""
         return cls._make((*fields[:6], fields[6:]))
 

@@ -36,7 +36,7 @@ class StateDigests:
     page_count: int
 
     @classmethod
-    def of(cls, snapshot: Snapshot) -> "StateDigests":
+    def of(cls, snapshot: Snapshot) -> StateDigests:
         """Return those of a complete snapshot."""
         return cls(
             snapshot.log_index,

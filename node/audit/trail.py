@@ -124,7 +124,7 @@ def _parse(line: bytes) -> dict[str, Any] | None:
         facts = orjson.loads(line)
         is_line = isinstance(facts["number"], int) and len(bytes.fromhex(facts["hash"])) == 32
         return facts if is_line and isinstance(facts["event"], str) else None
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None
 
 
@@ -132,7 +132,7 @@ def _before(facts: dict[str, Any]) -> bytes:
     """Return the previous hash in the first line of the oldest file."""
     try:
         return bytes.fromhex(facts["previous"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return NO_HASH
 
 
@@ -140,7 +140,7 @@ def _read_head(folder: Path) -> Head:
     try:
         number, digest = (folder / HEAD_NAME).read_text().split()
         return Head(int(number), digest)
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return Head(0, "")
 
 

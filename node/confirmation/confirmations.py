@@ -344,7 +344,7 @@ class Confirmations:
         if self._machine.venue.requires_signatures and (history.continues or self._has_new_keys):
             history.replicas = replica_keys_in(self._machine.venue.state)
 
-    def _written(self, write: "asyncio.Future[None]", written: Saved, statement: bytes) -> None:
+    def _written(self, write: asyncio.Future[None], written: Saved, statement: bytes) -> None:
         assert self._history is not None
         self._writing = None
         error = write.exception()

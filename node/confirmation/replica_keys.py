@@ -23,7 +23,7 @@ class ReplicaKey(NamedTuple):
     counts: bool
 
 
-def replica_keys_in(state: "State") -> tuple[ReplicaKey, ...]:
+def replica_keys_in(state: State) -> tuple[ReplicaKey, ...]:
     """Return the replica keys of a state."""
     return tuple(
         ReplicaKey(key.public_key, key.number, key.counts_for_quorum)

@@ -85,7 +85,7 @@ class FileInbox:
     """A file being received."""
 
     def __init__(
-        self, port: "FileSnapshots", files: FileSystem, path: Path, size: int, digest: bytes
+        self, port: FileSnapshots, files: FileSystem, path: Path, size: int, digest: bytes
     ) -> None:
         """Receive into the new file `path`."""
         self._port = port

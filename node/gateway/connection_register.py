@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from ipaddress import IPv6Network
-from typing import TYPE_CHECKING, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Final, Protocol
 
 from quorumbook.node.domain import terms
 from quorumbook.node.gateway.budgets import is_role
@@ -23,8 +23,6 @@ if TYPE_CHECKING:
     from quorumbook.node.gateway.gateway_limits import GatewayLimits
     from quorumbook.node.gateway.interfaces import KeyView
 
-_Name = TypeVar("_Name")
-_Member = TypeVar("_Member")
 
 _PRIVILEGED: Final = frozenset({terms.OPERATOR, terms.STOPPER, terms.REPLICA})
 NEVER_EVICTED: Final = 16
@@ -182,7 +180,7 @@ class ConnectionRegister:
             del self._by_address[source]
 
 
-def _drop(groups: dict[_Name, dict[_Member, None]], name: _Name, member: _Member) -> None:
+def _drop[Name, Member](groups: dict[Name, dict[Member, None]], name: Name, member: Member) -> None:
     del groups[name][member]
     if not groups[name]:
         del groups[name]

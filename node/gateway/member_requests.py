@@ -137,7 +137,7 @@ class MemberRequests:
                     await self._members.change(asked)
         except ChangeRefusedError as error:
             refusal, detail = refusals.MEMBERS_UNCHANGED, error.refusal
-        except (BarrierLostError, TimeoutError):
+        except BarrierLostError, TimeoutError:
             refusal = refusals.NOT_LEADER  # The entry may survive: a repeated request finds out.
         connection.queries_waiting -= 1
         self._end(connection, request, change, refusal, detail)

@@ -32,7 +32,7 @@ def open_files_limit() -> int:
         try:
             resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
             soft = hard
-        except (OSError, ValueError):
+        except OSError, ValueError:
             log.info("open_files_not_raised", soft=soft, hard=hard)
     return sys.maxsize if soft == resource.RLIM_INFINITY else soft
 

@@ -93,7 +93,7 @@ class Registrations:
         try:
             async with asyncio.timeout(self._limits.login_ms / 1_000):
                 await self._leadership.read_barrier()
-        except (BarrierLostError, TimeoutError):
+        except BarrierLostError, TimeoutError:
             self._send_to_leader(connection)
             return
         if connection.is_closed:

@@ -105,7 +105,7 @@ class SessionOpening:
         try:
             async with asyncio.timeout(self._limits.login_ms / 1_000):
                 await self._leadership.read_barrier()
-        except (BarrierLostError, TimeoutError):
+        except BarrierLostError, TimeoutError:
             self._refuse(connection, refusals.NOT_READY)
             return
         if not connection.is_closed:
@@ -116,7 +116,7 @@ class SessionOpening:
         try:
             async with asyncio.timeout(self._limits.login_ms / 1_000):
                 await self._leadership.read_barrier()
-        except (BarrierLostError, TimeoutError):
+        except BarrierLostError, TimeoutError:
             self._send_to_leader(connection)
             return
         session = field_i32(frame, messages.LOGIN_SESSION)

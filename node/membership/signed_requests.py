@@ -57,7 +57,7 @@ def read_request(
     try:
         VerifyKey(public).verify(_DOMAIN + cluster_id + body, signature)
         kind, host = Change(change), raw.rstrip(b"\x00").decode()
-    except (CryptoError, ValueError):
+    except CryptoError, ValueError:
         return None
     address = Address(host, client, peer, http) if host else None
     return MemberRequest(kind, based_on, tuple(filter(None, numbers)), address, key, signed)

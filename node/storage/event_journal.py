@@ -63,7 +63,7 @@ class EventJournal:
         self._bytes += chunk.add(index, events)
         self._shrink()
 
-    def _begin_chunk(self, last_index: int) -> "_Chunk":
+    def _begin_chunk(self, last_index: int) -> _Chunk:
         """Give the archive the latest chunk, which ends at `last_index`, and return a new one."""
         if self.archive is not None:
             self.archive.keep(self._archived_index, last_index, self._chunks[-1].entries)

@@ -45,7 +45,7 @@ def _is_lost(file: OpenFile) -> bool:
     try:
         ours = os.fstat(file.descriptor)
         return not os.path.samestat(ours, os.stat(file.path))  # noqa: PTH116 - beside fstat
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return True
     except OSError:
         return False  # The file may exist even if it cannot be read.

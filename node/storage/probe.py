@@ -181,7 +181,7 @@ def _run(path: Path, arguments: list[str], timeout_s: int) -> ProbeReport:
     raise SnapshotUncheckedError(path, _what_ended(child))
 
 
-def _what_ended(child: "subprocess.CompletedProcess[bytes]") -> str:
+def _what_ended(child: subprocess.CompletedProcess[bytes]) -> str:
     """Return why a check ended without a verdict."""
     if child.returncode == EXIT_UNCHECKED:
         return str(json.loads(child.stdout)["reason"])

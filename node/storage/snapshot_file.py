@@ -168,7 +168,7 @@ def release_older_snapshot(environment: lmdb.Environment) -> None:
 
 
 def write_snapshot(
-    transaction: "lmdb.Transaction[bytes]",
+    transaction: lmdb.Transaction[bytes],
     changes: Iterable[tuple[bytes, bytes]],
     meta: SnapshotMeta,
 ) -> None:
@@ -192,7 +192,7 @@ def write_snapshot(
         )
 
 
-def pages_in(path: Path, transaction: "lmdb.Transaction[bytes]") -> Iterator[tuple[bytes, bytes]]:
+def pages_in(path: Path, transaction: lmdb.Transaction[bytes]) -> Iterator[tuple[bytes, bytes]]:
     """Yield the pages that a transaction sees, each checked; raises SnapshotDamagedError."""
     with transaction.cursor() as cursor:
         for key, record in cursor:
@@ -209,7 +209,7 @@ def _checksum(key: bytes, value: bytes) -> bytes:
     return checksum.to_bytes(_CHECKSUM_SIZE, "little")
 
 
-def meta_in(path: Path, transaction: "lmdb.Transaction[bytes]") -> SnapshotMeta | None:
+def meta_in(path: Path, transaction: lmdb.Transaction[bytes]) -> SnapshotMeta | None:
     """Return the meta that a transaction sees; raises SnapshotDamagedError."""
     record = transaction.get(META_KEY)
     if record is None:

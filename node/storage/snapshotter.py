@@ -165,12 +165,12 @@ class Snapshotter:
         if changes.descriptor is not None:
             self._pass_urgency_on(changes, self._commit)
 
-    def _pass_urgency_on(self, changes: ChangedPages, commit: "asyncio.Future[None]") -> None:
+    def _pass_urgency_on(self, changes: ChangedPages, commit: asyncio.Future[None]) -> None:
         if not commit.done():
             changes.set_urgent(is_urgent=self._pace.is_urgent())
             commit.get_loop().call_later(_URGENCY_SECONDS, self._pass_urgency_on, changes, commit)
 
-    def _committed(self, commit: "asyncio.Future[None]", meta: SnapshotMeta) -> None:
+    def _committed(self, commit: asyncio.Future[None], meta: SnapshotMeta) -> None:
         self._commit = None
         try:
             commit.result()

@@ -95,7 +95,7 @@ class AuditFile:
         try:
             line = orjson.loads(content[content.rfind(b"\n", 0, end - 1) + 1 : end])
             self.number, self._hash = int(line["number"]), bytes.fromhex(line["hash"])
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             self.number = int(files[-1].stem)  # Not ours any more; the next file has a new name.
             return False
         self.last = {name: line[name] for name in self._carried if name in line}

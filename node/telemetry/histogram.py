@@ -33,7 +33,7 @@ class Histogram:
         """The last traced value of a bucket, if it has one."""
 
     @classmethod
-    def of(cls, counts: list[int], total: int) -> "Histogram":
+    def of(cls, counts: list[int], total: int) -> Histogram:
         """Return a histogram over counts that another part keeps, in equal buckets."""
         assert len(counts) == BUCKETS
         shared = cls()

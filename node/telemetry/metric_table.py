@@ -20,7 +20,7 @@ class Scalar(NamedTuple):
     """A counter or gauge. With a `label`, the reading is a mapping from the label's values."""
 
     name: str
-    kind: type[CounterMetricFamily] | type[GaugeMetricFamily]
+    kind: type[CounterMetricFamily | GaugeMetricFamily]
     help: str
     label: str
     read: Callable[[Readings], float | Labelled]

@@ -34,6 +34,6 @@ class Span(NamedTuple):
     links: Sequence[Link] = ()
     is_error: bool = False
 
-    def spans(self) -> tuple["Span"]:
+    def spans(self) -> tuple[Span]:
         """Return itself, so that an exporter takes a single span as it takes a trace."""
         return (self,)

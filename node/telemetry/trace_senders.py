@@ -56,7 +56,7 @@ def _sampler() -> str:
     return os.environ.get(_SAMPLER, "").strip().lower()
 
 
-def open_sender(endpoint: str, resource: Attributes) -> "OpenTelemetrySender":
+def open_sender(endpoint: str, resource: Attributes) -> OpenTelemetrySender:
     """Return what sends spans to a receiver.
 
     Without an `endpoint` the environment names the receiver. Raises ValueError for settings with

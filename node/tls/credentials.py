@@ -6,14 +6,12 @@ The files are looked at for every new connection, so that replacing them takes n
 import ssl
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from cryptography.x509 import load_pem_x509_certificates
 
 from quorumbook.node.tls.current import Current
 from quorumbook.node.tls.files import AUTHORITIES, CLIENTS, FOLDER, PEERS, peer_name
-
-_T = TypeVar("_T")
 
 
 class CredentialsError(Exception):
@@ -45,7 +43,7 @@ class Credentials:
         self._clients = self._read(CLIENTS, _client_port_context) if clients else None
         self.ends_at()
 
-    def _read(self, name: str, make: Callable[[Path, Path], _T]) -> Current[_T]:
+    def _read[T](self, name: str, make: Callable[[Path, Path], T]) -> Current[T]:
         own, authorities = self._folder / name, self._folder / AUTHORITIES
         try:
             return Current((own, authorities), lambda: make(own, authorities))

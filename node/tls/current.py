@@ -2,21 +2,19 @@
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Generic, TypeVar
 
 import structlog
 
 log = structlog.get_logger("tls")
-_T = TypeVar("_T")
 
 
-class Current(Generic[_T]):
+class Current[T]:
     """An object built from files. It is built again when one of them changes."""
 
     def __init__(
         self,
         files: tuple[Path, ...],
-        make: Callable[[], _T],
+        make: Callable[[], T],
         unusable: tuple[type[Exception], ...] = (OSError, ValueError),
     ) -> None:
         """Build it. Exceptions of `make` are passed on: `unusable` for files that are not valid."""
@@ -33,7 +31,7 @@ class Current(Generic[_T]):
             return []  # A file is missing: `make` reports which one.
         return [(state.st_ino, state.st_mtime_ns, state.st_size) for state in states]
 
-    def get(self) -> _T:
+    def get(self) -> T:
         """Return the current object. Invalid files change nothing and are reported once."""
         seen = self._look()
         if seen != self._seen:

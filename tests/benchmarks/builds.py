@@ -25,7 +25,7 @@ DEBIAN_PYTHON: Final = Path("/usr/bin/python{}.{}".format(*sys.version_info))
 class Script(NamedTuple):
     """A load generator that answers each line of JSON with another."""
 
-    process: "subprocess.Popen[str]"
+    process: subprocess.Popen[str]
 
     def ask(self, *words: object) -> Any:
         """Send a list, and return the answer."""

@@ -84,7 +84,7 @@ def catch_up(build: Build, deployment: Deployment, server: PostgresqlServer, nam
     }
 
 
-def _started(build: Build, data: Path, address: str, ending: ExitStack) -> "subprocess.Popen[str]":
+def _started(build: Build, data: Path, address: str, ending: ExitStack) -> subprocess.Popen[str]:
     recorder = subprocess.Popen(
         [build.python.with_name("quorumbook"), "history", "record", "--data", data],
         env={**os.environ, VARIABLE: address},

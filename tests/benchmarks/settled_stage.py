@@ -55,7 +55,7 @@ def open_markets(out: CommandFrames, crowd: Crowd) -> None:
 class _Replica(EngineExchange):
     """A settler's venue, with a session that is open already."""
 
-    def __init__(self, stage: "SettledVenue", session: int) -> None:
+    def __init__(self, stage: SettledVenue, session: int) -> None:
         self._stage, self._session, self._venue = stage, session, stage.venue
         self._key = stage.venue.state.sessions[session].key.number
 

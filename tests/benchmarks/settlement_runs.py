@@ -145,7 +145,7 @@ class _Exchange:
         self._settlers.append(settler)
         self._loops.append(loop)
 
-    def _ended(self, task: "asyncio.Task[None]") -> None:
+    def _ended(self, task: asyncio.Task[None]) -> None:
         self._errors.append({"exception": task.exception()})
 
     async def _compute(self, work: Callable[[], Any]) -> Any:

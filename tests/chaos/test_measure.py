@@ -152,7 +152,7 @@ def test_journal_truncated_between_records_is_still_readable(tmp_path: Path) -> 
     assert read_layout(folder / "journal")
 
 
-def measure(folder: Path, *words: str) -> "subprocess.Popen[bytes]":
+def measure(folder: Path, *words: str) -> subprocess.Popen[bytes]:
     """Start a quick measurement whose cluster and report lie in `folder`."""
     return subprocess.Popen(
         [

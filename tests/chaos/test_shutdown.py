@@ -65,7 +65,7 @@ print(report.interrupted, ending.code)
 """
 
 
-def run(program: str) -> "subprocess.CompletedProcess[str]":
+def run(program: str) -> subprocess.CompletedProcess[str]:
     """Run a program to its end."""
     return subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, check=False, timeout=60

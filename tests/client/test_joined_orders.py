@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-import sys
 from collections.abc import Awaitable, Callable
 from typing import Any
 
@@ -57,11 +56,11 @@ class Site(httpx2.AsyncBaseTransport):
         status, answer = self.answers.get(kind, (200, {"results": [PLACED] * len(keys)}))
         return httpx2.Response(status, json=answer)
 
-    def place(self, key: str = "") -> "asyncio.Task[Any]":
+    def place(self, key: str = "") -> asyncio.Task[Any]:
         return start(self.client.place(1, "buy", "yes", "0.4", 5, idempotency_key=key))
 
 
-def start(call: Awaitable[Any]) -> "asyncio.Task[Any]":
+def start(call: Awaitable[Any]) -> asyncio.Task[Any]:
     return asyncio.ensure_future(call)
 
 
@@ -156,12 +155,11 @@ async def test_waits_of_several_cancels_do_not_add_up(monkeypatch: pytest.Monkey
     await asyncio.gather(*calls)
 
 
-@pytest.mark.skipif(sys.version_info < (3, 12), reason="an eager task needs Python 3.12 or newer")
 @in_event_loop
 async def test_orders_are_placed_in_a_loop_that_starts_tasks_eagerly(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    asyncio.get_running_loop().set_task_factory(vars(asyncio)["eager_task_factory"])
+    asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
     site = Site(monkeypatch)
     await site.place()
     await asyncio.gather(site.place(), site.place(), start(site.client.cancel_all()), site.place())

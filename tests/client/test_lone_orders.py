@@ -83,7 +83,7 @@ class Trader:
         self.session.queue.rewind()
         self.session.flush()
 
-    def place(self, **terms: Any) -> "asyncio.Task[Reply]":
+    def place(self, **terms: Any) -> asyncio.Task[Reply]:
         call = asyncio.create_task(self.client.orders.place(1, Intent.BUY_YES, 4_000, **terms))
         self.calls.append(call)
         return call

@@ -4,7 +4,7 @@ import asyncio
 import shutil
 from collections.abc import Awaitable, Callable, Iterator
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import pytest
 from msgspec import structs
@@ -46,7 +46,6 @@ pytestmark = [pytest.mark.integration, pytest.mark.slow]
 RAIN, SNOW = 1, 2
 SWAP = swapping(b"Rain", b"Snow")
 IMPATIENT = ClientTiming(reply=2)
-_T = TypeVar("_T")
 
 
 class Nodes(NamedTuple):
@@ -55,15 +54,15 @@ class Nodes(NamedTuple):
     terminal: Terminal
     relays: list[LossyRelay]
 
-    def run(
+    def run[T](
         self,
-        work: Callable[[Client], Awaitable[_T]],
+        work: Callable[[Client], Awaitable[T]],
         addresses: KnownNodes | list[tuple[str, int]] | None = None,
         **options: object,
-    ) -> _T:
+    ) -> T:
         """Return what `work` finds with an operator's client that asks two nodes."""
 
-        async def run() -> _T:
+        async def run() -> T:
             key = load_key(self.terminal.data / "operator.key")
             chosen = {"two_nodes": True, **options}
             client = Client(addresses or addresses_of(self.relays), key, **chosen)  # type: ignore[arg-type]

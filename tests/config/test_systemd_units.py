@@ -267,13 +267,13 @@ def test_backup_units_run_unprivileged_without_forbidden_system_calls(tmp_path: 
     assert trace.read_text() == ""
 
 
-def signal_all(process: "subprocess.Popen[bytes]", number: signal.Signals) -> None:
+def signal_all(process: subprocess.Popen[bytes], number: signal.Signals) -> None:
     """Signal a command and what it has started, unless it has ended: strace passes nothing on."""
     if process.poll() is None:
         os.killpg(process.pid, number)
 
 
-def terminate_repeatedly(process: "subprocess.Popen[bytes]") -> None:
+def terminate_repeatedly(process: subprocess.Popen[bytes]) -> None:
     """Send SIGTERM until a command has ended, so that one arrives in each phase of its stop."""
 
     def has_ended() -> bool:

@@ -54,7 +54,7 @@ class Stranger(Browser):
     def is_served(self) -> bool:
         try:
             return self("GET", "/readyz").status == 200
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return False
 
 

@@ -26,7 +26,7 @@ _NUMBER_BYTES: Final = 4
 class Runner:
     """Knows which tests reach which lines, and tries mutants against them."""
 
-    def __init__(self, modules: Sequence[ModuleType], work: Callable[["Runner"], None]) -> None:
+    def __init__(self, modules: Sequence[ModuleType], work: Callable[[Runner], None]) -> None:
         """Call `work` once all tests have passed with the unchanged `modules`."""
         self._files = {one: str(Path(str(one.__file__)).resolve()) for one in modules}
         self._work = work

@@ -84,7 +84,7 @@ def ours(tmp_path: Path) -> Deployment:
 
 
 @contextmanager
-def first_node(ours: Deployment, **variables: str) -> Iterator[tuple["subprocess.Popen[str]", str]]:
+def first_node(ours: Deployment, **variables: str) -> Iterator[tuple[subprocess.Popen[str], str]]:
     """Start node 1 as a supervisor does; yield its process and its first line of errors."""
     command = [sys.executable, "-m", "quorumbook.node", "--config", str(ours.config_file(1))]
     environment = {**os.environ, **variables}

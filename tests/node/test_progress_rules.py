@@ -61,7 +61,7 @@ class Node:
         self.asked.append(peer)
         return self.accepts
 
-    def call_later(self, seconds: float, _: Callable[[], None]) -> "Node":
+    def call_later(self, seconds: float, _: Callable[[], None]) -> Node:
         self.due_at = self.now + seconds
         return self
 

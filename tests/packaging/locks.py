@@ -1,6 +1,6 @@
 """`make lock`: writes the versions and hashes of all packages into config/requirements.
 
-One resolution serves every supported Python and processor. It is split into files that build on
+One resolution serves every supported processor. It is split into files that build on
 each other. Arguments go to uv, such as `--upgrade`; without them, locked versions stay.
 """
 
@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 from tests.support.paths import ROOT
 
 FOLDER: Final = ROOT / "config" / "requirements"
-_PYTHONS: Final = ("3.11", "3.12", "3.13", "3.14")
+_PYTHON: Final = "--python-version=" + (ROOT / ".python-version").read_text().strip()
 _PLATFORMS: Final = ("x86_64-manylinux_2_35", "aarch64-manylinux_2_35")
 _WITHOUT_WHEEL: Final = ("pysyncobj", "nkeys")
 """They are pure Python, and need only setuptools."""
@@ -65,15 +65,14 @@ def _resolve(names: Iterable[str], *options: str | Path) -> str:
 def _require_wheels(whole: Path) -> None:
     """Fail if a server would have to compile a package, with build tools that are not locked."""
     sources = ("--only-binary=:all:", *(f"--no-binary={one}" for one in _WITHOUT_WHEEL))
-    for python in _PYTHONS:
-        for platform in _PLATFORMS:
-            target = (f"--python-version={python}", f"--python-platform={platform}")
-            _resolve(("build", "run", "server", "test"), *target, *sources, "-c", whole)
+    for platform in _PLATFORMS:
+        target = (_PYTHON, f"--python-platform={platform}")
+        _resolve(("build", "run", "server", "test"), *target, *sources, "-c", whole)
 
 
 def main() -> None:
     """Resolve everything together, then write each file."""
-    universal = ("--universal", f"--python-version={_PYTHONS[0]}", "--generate-hashes")
+    universal = ("--universal", _PYTHON, "--generate-hashes")
     with TemporaryDirectory() as scratch:
         whole = Path(scratch, "whole.txt")
         whole.write_text("".join(file.read_text() for file in FOLDER.glob("*.txt")))

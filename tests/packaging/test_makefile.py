@@ -3,6 +3,7 @@
 import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -105,3 +106,16 @@ def test_without_a_supported_python_make_says_how_to_get_one(checkout: Path) -> 
     errors = make(checkout, "run", "PYTHON=")
     assert "uv python install 3.14" in errors
     assert "export PATH=~/python3.14/bin:$PATH" in errors
+
+
+def test_environment_with_another_python_is_refused_and_kept(checkout: Path) -> None:
+    programs = checkout / ".venv" / "bin"
+    programs.mkdir(parents=True)
+    (programs / "pip").touch()
+    (programs / "python").write_text(
+        f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = (3, 11); $2" "$3"\n'
+    )
+    (programs / "python").chmod(0o700)
+
+    assert "does not have Python 3.14" in make(checkout, "server")
+    assert (programs / "pip").exists()

@@ -79,7 +79,7 @@ class Installed:
             raise BrokenError("\n".join([f"code {done.returncode}, after:", *lines[-_LAST_LINES:]]))
         return done.stdout
 
-    def start(self, *words: str) -> "subprocess.Popen[str]":
+    def start(self, *words: str) -> subprocess.Popen[str]:
         """Start a command that runs until it is stopped."""
         return subprocess.Popen(
             [self.commands / "quorumbook", *words],
@@ -161,7 +161,7 @@ class Cluster:
         return self.installed.python(program, *words, variables=variables)
 
 
-def await_end(process: "subprocess.Popen[str]", name: str) -> str:
+def await_end(process: subprocess.Popen[str], name: str) -> str:
     """Close a process's input, and return its output. Raises BrokenError if it does not end."""
     try:
         return process.communicate(timeout=SECONDS_MAX)[0]

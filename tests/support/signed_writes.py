@@ -75,7 +75,7 @@ class SigningVenue(ProtectedVenue):
         self.sessions = {key: self.open_session(bytes(key.verify_key)) for key in WALLETS}
         self.protect()
 
-    def require_signatures(self) -> "SigningVenue":
+    def require_signatures(self) -> SigningVenue:
         """Let two operators vote for the switch."""
         assert self.agree(r.SignaturesRequire()) == Code.OK
         return self

@@ -48,11 +48,11 @@ class Game:
     first: State
     changes: list[tuple[float, dict[str, object]]] = field(default_factory=list)
 
-    def then(self, at: float, **changes: object) -> "Game":
+    def then(self, at: float, **changes: object) -> Game:
         """Return the match with one more change."""
         return replace(self, changes=[*self.changes, (at, changes)])
 
-    def played(self, starts: float, ends: float, score: tuple[int, int]) -> "Game":
+    def played(self, starts: float, ends: float, score: tuple[int, int]) -> Game:
         """Return the match with a kick-off and a final score."""
         return self.then(starts, status="playing").then(ends, status="finished", score=score)
 

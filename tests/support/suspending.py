@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 
 @contextmanager
-def suspended(process: "subprocess.Popen[bytes] | None") -> Iterator[None]:
+def suspended(process: subprocess.Popen[bytes] | None) -> Iterator[None]:
     """Send SIGSTOP, and SIGCONT afterwards. The kernel still accepts connections and input."""
     assert process is not None, "the process has not been started"
     process.send_signal(signal.SIGSTOP)

@@ -94,7 +94,7 @@ class GreedyClient:
             )
             with closing(Connection(*streams, 443)) as connection:
                 await work(connection)
-        except (OSError, EOFError):
+        except OSError, EOFError:
             self._answers["connection lost"] += 1
 
     async def _ask(

@@ -133,7 +133,7 @@ class Record:
                 entry = json.loads(found[2])
                 level, event = entry["level"], entry["event"]
                 at = datetime.fromisoformat(entry["timestamp"]).timestamp()
-            except (ValueError, KeyError):
+            except ValueError, KeyError:
                 continue
             if at < self.began or level in {"debug", "info"}:
                 continue

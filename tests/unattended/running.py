@@ -81,7 +81,7 @@ class Run:
         try:
             self._cause_events()
             self._await_the_rest()
-        except (Exception, KeyboardInterrupt):  # noqa: BLE001 - the report shows it
+        except Exception, KeyboardInterrupt:  # noqa: BLE001 - the report shows it
             record.other_failures.append(f"the run has ended early: {traceback.format_exc()}")
         record.ended = time.time()
         self._ends.set()

@@ -89,7 +89,7 @@ class Services:
         return self._cents[second - self._first_second]
 
     @contextmanager
-    def running(self) -> Iterator["Services"]:
+    def running(self) -> Iterator[Services]:
         """Answer during the block."""
         listens = threading.Event()
         thread = threading.Thread(target=lambda: uvloop.run(self._serve(listens)), daemon=True)

@@ -228,7 +228,7 @@ class TradingClient:
                 asking.cancel()
             try:
                 answer = await asking
-            except (ClientError, asyncio.CancelledError):
+            except ClientError, asyncio.CancelledError:
                 recorder.read(asked_ns, query, 0, None)
             else:
                 recorder.read(asked_ns, query, answer.log_index, answer.records)

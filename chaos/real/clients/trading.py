@@ -34,7 +34,7 @@ class TradingFailedError(Exception):
 class _ClientProcess:
     """One process of the clients."""
 
-    def __init__(self, process: "subprocess.Popen[bytes]", progress: Path, errors: Path) -> None:
+    def __init__(self, process: subprocess.Popen[bytes], progress: Path, errors: Path) -> None:
         self.process: Final = process
         self.progress: Final = ProgressFile(progress)
         self.errors: Final = errors
@@ -220,7 +220,7 @@ class Trading:
         return wrong
 
 
-def _connections(process: "subprocess.Popen[bytes]") -> int:
+def _connections(process: subprocess.Popen[bytes]) -> int:
     """Wait until such a client reports its number of connections; one that ends has none."""
     assert process.stdout is not None
     with process.stdout as output:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.chaos.disks.workplace import owner_name
 from quorumbook.chaos.real.network.site import CLIENTS_HOST
@@ -17,7 +17,6 @@ from quorumbook.chaos.real.resources import Resources
 from quorumbook.chaos.real.tool import ToolFailedError, run_tool
 from quorumbook.config import Member
 
-_T = TypeVar("_T")
 _FIRST_PORT: Final = 7_410
 _NETWORK: Final = "10.77.0"
 _BIND_ANY_ADDRESS: Final = Path("/proc/sys/net/ipv4/ip_nonlocal_bind")
@@ -52,7 +51,7 @@ class NamespaceSite:
         # Settlers run on this host, and bind their metrics to their nodes' addresses.
         self._askers[CLIENTS_HOST].submit(_BIND_ANY_ADDRESS.write_text, "1").result()
 
-    def _start_switch(self, seed: str, resources: Resources) -> "subprocess.Popen[bytes]":
+    def _start_switch(self, seed: str, resources: Resources) -> subprocess.Popen[bytes]:
         hosts = [f"{host}={name}" for host, name in self._names.items()]
         process, _ = resources.start(
             "the switch",
@@ -95,6 +94,6 @@ class NamespaceSite:
         """Return the command that runs `words` in a host's namespace."""
         return ["nsenter", f"--net=/run/netns/{self._names[host]}", "--", *words]
 
-    async def ask(self, host: int, question: Callable[[], _T]) -> _T:
+    async def ask[T](self, host: int, question: Callable[[], T]) -> T:
         """Call `question` in a thread inside a host's namespace."""
         return await asyncio.get_running_loop().run_in_executor(self._askers[host], question)

@@ -3,13 +3,12 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import Final, Protocol, TypeVar
+from typing import Final, Protocol
 
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, PORTS_PER_NODE
 from quorumbook.config import Member
 
-_T = TypeVar("_T")
 CLIENTS_HOST: Final = 9
 """The host of all clients; nodes have the hosts of their own numbers."""
 _ASKERS: Final = 8
@@ -24,7 +23,7 @@ class Site(Protocol):
     def command(self, host: int, words: list[str]) -> list[str]:
         """Return the command that runs `words` on a host, as the process that is started."""
 
-    async def ask(self, host: int, question: Callable[[], _T]) -> _T:
+    async def ask[T](self, host: int, question: Callable[[], T]) -> T:
         """Call `question` in a thread whose sockets are on a host."""
 
 
@@ -46,7 +45,7 @@ class LoopbackSite:
         del host
         return words
 
-    async def ask(self, host: int, question: Callable[[], _T]) -> _T:
+    async def ask[T](self, host: int, question: Callable[[], T]) -> T:
         """Call `question` in a thread."""
         del host
         return await asyncio.get_running_loop().run_in_executor(self._askers, question)

@@ -6,7 +6,6 @@ standard input, a JSON object a line; the end of standard input ends the process
 with it.
 """
 
-import ctypes
 import fcntl
 import heapq
 import os
@@ -61,16 +60,9 @@ def enter_namespace(name: str) -> None:
     """Move this thread into a network namespace. Raises OSError."""
     descriptor = os.open(f"/run/netns/{name}", os.O_RDONLY | os.O_CLOEXEC)
     try:
-        _set_namespace(descriptor)
+        os.setns(descriptor)
     finally:
         os.close(descriptor)
-
-
-def _set_namespace(descriptor: int) -> None:
-    libc = ctypes.CDLL(None, use_errno=True)  # `os.setns` comes with Python 3.12.
-    if libc.setns(descriptor, 0) != 0:
-        number = ctypes.get_errno()
-        raise OSError(number, os.strerror(number), "setns")
 
 
 def _open_tap(namespace: str) -> int:
@@ -81,7 +73,7 @@ def _open_tap(namespace: str) -> int:
         request = struct.pack("16sH22x", DEVICE.encode(), _IFF_TAP | _IFF_NO_PI)
         fcntl.ioctl(tap, _TUNSETIFF, request)
     finally:
-        _set_namespace(home)
+        os.setns(home)
         os.close(home)
     return tap
 

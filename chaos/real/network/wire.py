@@ -19,7 +19,7 @@ Ends = tuple[int, int]
 class Wire:
     """Stores the faults of each link; overlapping ones are combined."""
 
-    def __init__(self, process: "subprocess.Popen[bytes]") -> None:
+    def __init__(self, process: subprocess.Popen[bytes]) -> None:
         """Order the switch that runs as `process` about."""
         self._process = process
         self._faults: list[Mapping[Ends, LinkFaults]] = []

@@ -19,7 +19,7 @@ class Injection:
     """
 
     def __init__(
-        self, cluster: "Cluster", kind: str, seed: int, count: Callable[[str], None]
+        self, cluster: Cluster, kind: str, seed: int, count: Callable[[str], None]
     ) -> None:
         """Affect `cluster`; call `count` with the kind once the fault has taken effect."""
         self.cluster = cluster
@@ -38,7 +38,7 @@ class Injection:
             self._counted = True
             self._count(self.kind)
 
-    def causing(self, kind: str) -> "Injection":
+    def causing(self, kind: str) -> Injection:
         """Return the injection of another fault that this one causes."""
         return Injection(self.cluster, kind, self.random.getrandbits(32), self._count)
 
@@ -48,17 +48,17 @@ class Injection:
         self.cluster.note(lane, self.kind, text, until_ms)
 
     @property
-    def hosts(self) -> list["Host"]:
+    def hosts(self) -> list[Host]:
         """All machines that are in service."""
         return list(self.cluster.hosts.values())
 
     @property
-    def alive(self) -> list["Host"]:
+    def alive(self) -> list[Host]:
         """Machines on which a node runs."""
         return [host for host in self.hosts if host.alive]
 
     @property
-    def leaders(self) -> list["Host"]:
+    def leaders(self) -> list[Host]:
         """Machines whose node believes that it leads."""
         return self.cluster.leading
 
@@ -68,7 +68,7 @@ class Injection:
         return not any(host.excused or host.misses_promises for host in self.hosts)
 
     @property
-    def clients(self) -> "list[ClientHost | ReaderHost]":
+    def clients(self) -> list[ClientHost | ReaderHost]:
         """All clients, those that only read among them."""
         return [*self.cluster.clients, *self.cluster.readers]
 
@@ -77,12 +77,12 @@ class Injection:
         """How many nodes are a majority."""
         return len(self.hosts) // 2 + 1
 
-    def any_alive(self) -> "Host | None":
+    def any_alive(self) -> Host | None:
         """Choose a machine on which a node runs."""
         alive = self.alive
         return self.random.choice(alive) if alive else None
 
-    def pair(self) -> tuple["Host", "Host"]:
+    def pair(self) -> tuple[Host, Host]:
         """Choose two machines."""
         one, other = self.random.sample(self.hosts, 2)
         return one, other

@@ -28,7 +28,7 @@ class AuctionsClear(Invariant):
 
     name = "called markets clear where they should"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without markets."""
         super().__init__(cluster)
         self._depth: dict[int, tuple[dict[int, int], dict[int, int]]] = {}

@@ -31,7 +31,7 @@ class CircuitBreakersHold(Invariant):
 
     name = "prices pause before they leap"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with no market guarded."""
         super().__init__(cluster)
         self._guards: dict[int, CircuitBreaker] = {}

@@ -61,7 +61,7 @@ class StreamsAreGapless(Invariant):
 
     name = "streams are gapless"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start before the first event."""
         super().__init__(cluster)
         self._check = StreamCheck(from_start=True)

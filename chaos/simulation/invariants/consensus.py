@@ -40,7 +40,7 @@ class LeadersAreElected(Invariant):
 
     name = "leaders are elected"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without votes."""
         super().__init__(cluster)
         self._voters: dict[tuple[int, int], set[int]] = {}
@@ -162,7 +162,7 @@ class LogTimeAdvances(Invariant):
 
     name = "time goes on"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start at the beginning of time."""
         super().__init__(cluster)
         self._last_ns = 0
@@ -217,7 +217,7 @@ class CommitNeverGoesBack(Invariant):
 
     name = "commit never goes back"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Know of no life yet."""
         super().__init__(cluster)
         self._seen: dict[tuple[int, int], tuple[int, int]] = {}

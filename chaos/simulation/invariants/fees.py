@@ -47,14 +47,14 @@ class Bill(NamedTuple):
         """Return what it has paid."""
         return -(-self.total // FEE_SCALE)
 
-    def after(self, more: int, leaves: int) -> "Bill":
+    def after(self, more: int, leaves: int) -> Bill:
         """Return the bill after a fill. Fees above a cap are never due."""
         total = self.total + more
         if self.schedule.due(total) < -(-total // FEE_SCALE):
             total = max(self.paid, self.schedule.cap) * FEE_SCALE
         return Bill(self.schedule, total, leaves)
 
-    def under(self, schedule: Schedule, leaves: int) -> "Bill":
+    def under(self, schedule: Schedule, leaves: int) -> Bill:
         """Return the bill of an order that enters the book again.
 
         What it has paid counts towards a cap, unless it grows.
@@ -74,7 +74,7 @@ class FeesAreAsAgreed(Invariant):
 
     name = "fees are as agreed"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without markets."""
         super().__init__(cluster)
         self._offered: dict[int, Schedule] = {}

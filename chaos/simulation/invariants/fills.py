@@ -36,7 +36,7 @@ class FillsAreFair(Invariant):
 
     name = "fills are fair"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with an empty book."""
         super().__init__(cluster)
         self._levels: dict[Level, dict[int, None]] = {}

@@ -31,7 +31,7 @@ class GroupsKeepTheirLimits(Invariant):
 
     name = "groups of orders keep their limits"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with no group."""
         super().__init__(cluster)
         self._limits: dict[Named, int] = {}

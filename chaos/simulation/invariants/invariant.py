@@ -1,7 +1,7 @@
 """The base class of invariants, and the occasions on which they are checked."""
 
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.world import ViolationError
 
@@ -39,16 +39,13 @@ OCCASIONS: Final = (
 """When an invariant can look: its methods of these names."""
 
 
-_Check = TypeVar("_Check", bound=Callable[..., None])
-
-
-def on_event(*kinds: int) -> Callable[[_Check], _Check]:
+def on_event[Check: Callable[..., None]](*kinds: int) -> Callable[[Check], Check]:
     """Call a method for every event of these kinds, in the order of the log, once.
 
     It is called after `applied`, for the first node that applies the event's entry.
     """
 
-    def mark(look: _Check) -> _Check:
+    def mark(look: Check) -> Check:
         look.kinds = kinds  # type: ignore[attr-defined]
         return look
 
@@ -63,7 +60,7 @@ class Invariant:
 
     name = ""
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Watch `cluster`."""
         self.cluster = cluster
         self.checked = 0
@@ -83,51 +80,51 @@ class Invariant:
             for kind in getattr(method, "kinds", ()):
                 yield kind, getattr(self, name)
 
-    def started(self, host: "Host") -> None:
+    def started(self, host: Host) -> None:
         """Look at a node that has just been put together from its disk."""
 
-    def promised(self, host: "Host", peer: int, promise: "Appended | Vote") -> None:
+    def promised(self, host: Host, peer: int, promise: Appended | Vote) -> None:
         """Check what a node tells `peer` about its log, or its vote, when it is sent."""
 
-    def sent_entries(self, host: "Host", peer: int, message: "Append") -> None:
+    def sent_entries(self, host: Host, peer: int, message: Append) -> None:
         """Look at entries that a leader sends to `peer`."""
 
-    def state_changed(self, host: "Host", state: int) -> None:
+    def state_changed(self, host: Host, state: int) -> None:
         """Look at a node whose Raft state has changed."""
 
-    def stamped(self, host: "Host", stamp_ns: int) -> None:
+    def stamped(self, host: Host, stamp_ns: int) -> None:
         """Check the timestamp of a leader's new entry."""
 
-    def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
+    def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Look at a node that has just applied an entry; `first` when no other has before."""
 
     # The next five occur only in runs that change members.
 
-    def committed(self, host: "Host", index: int) -> None:
+    def committed(self, host: Host, index: int) -> None:
         """Look at a leader that has just advanced its commit index to `index`."""
 
-    def appends_list(self, host: "Host", membership: "Membership") -> None:
+    def appends_list(self, host: Host, membership: Membership) -> None:
         """Check a member list that a leader is about to append."""
 
-    def log_changed(self, host: "Host") -> None:
+    def log_changed(self, host: Host) -> None:
         """Look at a node whose log or snapshot has changed."""
 
-    def yielded(self, host: "Host", peer: int) -> None:
+    def yielded(self, host: Host, peer: int) -> None:
         """Look at a node whose term or leadership has ended with a message from `peer`."""
 
-    def learned_of_removal(self, host: "Host") -> None:
+    def learned_of_removal(self, host: Host) -> None:
         """Look at a machine whose node has stopped because it is no member any more."""
 
-    def answered(self, answer: "Answered") -> None:
+    def answered(self, answer: Answered) -> None:
         """Check an answer to a reader."""
 
-    def received_events(self, following: "Following", frames: bytes) -> None:
+    def received_events(self, following: Following, frames: bytes) -> None:
         """Look at events that a subscriber has just got."""
 
-    def received_market_data(self, seen: "Ticker | OrderQueues") -> None:
+    def received_market_data(self, seen: Ticker | OrderQueues) -> None:
         """Check the market data that a reader received."""
 
-    def batch_signed(self, batch: "SignedBatch") -> None:
+    def batch_signed(self, batch: SignedBatch) -> None:
         """Check a batch that an honest settler signs, in a protected exchange."""
 
     def ended(self) -> None:

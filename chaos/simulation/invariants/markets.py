@@ -27,7 +27,7 @@ class MarketsAreAsShown(Invariant):
 
     name = "markets are as shown"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with nothing applied."""
         super().__init__(cluster)
         # What stands in a TICKER and in BOOK_ORDERS, by log index.

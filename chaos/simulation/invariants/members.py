@@ -88,7 +88,7 @@ class RemovedMeansGone(Invariant):
 
     name = "removed means gone"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Know of no removal yet."""
         super().__init__(cluster)
         self._stopped: set[int] = set()

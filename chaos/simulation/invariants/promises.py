@@ -34,7 +34,7 @@ class PromisesAreKept(Invariant):
 
     name = "orders do as they say"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without promises and positions."""
         super().__init__(cluster)
         self._promised: dict[int, Promise] = {}

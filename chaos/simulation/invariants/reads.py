@@ -39,7 +39,7 @@ class ReadsAreLinearizable(Invariant):
 
     name = "reads are linearizable"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with nothing applied."""
         super().__init__(cluster)
         self._records: dict[int, _Records] = {}

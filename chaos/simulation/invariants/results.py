@@ -27,7 +27,7 @@ class ResultsCanBeChallenged(Invariant):
 
     name = "results can be challenged"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without proposals."""
         super().__init__(cluster)
         self._rules = RulesInForce(cluster.setting.genesis.rules_version)

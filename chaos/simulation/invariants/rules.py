@@ -38,20 +38,20 @@ class RulesAreSupported(Invariant):
 
     name = "rules are supported"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with the rules of the genesis."""
         super().__init__(cluster)
         self._current = cluster.setting.genesis.rules_version
         """Those that the next entry is executed by."""
 
-    def appends_list(self, host: "Host", membership: "Membership") -> None:
+    def appends_list(self, host: Host, membership: Membership) -> None:
         """Check that programs which stop at a member list are shut out."""
         self.require(
             self._current >= MEMBER_RULES,
             f"node {host.number} appends list {membership.version} under rules {self._current}",
         )
 
-    def applied(self, host: "Host", applied: "Applied", *, first: bool) -> None:
+    def applied(self, host: Host, applied: Applied, *, first: bool) -> None:
         """Compare the entry with the state before it, and the state with the node's program."""
         if first:
             field = applied.entry[ENTRY_RULES_VERSION : ENTRY_RULES_VERSION + 2]

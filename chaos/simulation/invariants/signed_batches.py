@@ -15,7 +15,7 @@ MOST_ERROR_SECONDS: Final = 5.1
 """Nodes allow five seconds by their own clocks."""
 
 
-def _witnesses(cluster: "Cluster") -> int:
+def _witnesses(cluster: Cluster) -> int:
     """Return how many honest nodes are a majority with the liar."""
     return cluster.setting.nodes // 2
 
@@ -83,7 +83,7 @@ class OneHistoryIsSigned(Invariant):
 
     name = "one history is signed"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without signatures."""
         super().__init__(cluster)
         self._longest: SignedBatch | None = None

@@ -22,7 +22,7 @@ class EntriesAreSentOnce(Invariant):
 
     name = "entries are sent once"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without messages."""
         super().__init__(cluster)
         self._sent: dict[tuple[int, int], _Sent] = {}

@@ -27,7 +27,7 @@ class TakersWait(Invariant):
 
     name = "takers wait"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without delays."""
         super().__init__(cluster)
         self._delays_ns: dict[int, int] = {}
@@ -73,7 +73,7 @@ class TakersKeepTheirMakers(Invariant):
     name = "takers keep their makers"
     since_rules = 6
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start with empty books."""
         super().__init__(cluster)
         self._rules = cluster.setting.genesis.rules_version

@@ -44,7 +44,7 @@ class MoneyIsConserved(Invariant):
     name = "money is conserved"
     _AUDIT_EVERY = 40
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without transfers."""
         super().__init__(cluster)
         self._transfers: dict[int, int] = {}
@@ -137,7 +137,7 @@ class KillSwitchesHold(Invariant):
 
     name = "stops hold"
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Start without active kill switches."""
         super().__init__(cluster)
         self._stopped: set[int] = set()

@@ -70,7 +70,7 @@ class MemberOperator:
             self.on_list = lambda _leader: None
         self._is_working = False
 
-    def _report_error(self, work: "asyncio.Task[None]") -> None:
+    def _report_error(self, work: asyncio.Task[None]) -> None:
         if work.exception() is not None:
             report = {"message": "a member change failed", "exception": work.exception()}
             self._world.uncaught(self._name, report)

@@ -22,7 +22,7 @@ class DistantNodes(Script):
 
     timing = Timing(heartbeat=0.05, election_least=0.3, election_most=0.6)
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Let the clients trade, and the disks take a random time."""
         super().__init__(cluster)
         cluster.network.heal()

@@ -52,7 +52,7 @@ class Script:
     invariants: tuple[type[Invariant], ...] = ()
     """Checked besides the usual ones."""
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Take control of the cluster before anything happens in it."""
         self.cluster = cluster
         self.hosts = cluster.hosts

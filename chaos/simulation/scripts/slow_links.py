@@ -26,7 +26,7 @@ class SlowLinks(Script):
     timing = Timing(margin_bytes=400)
     invariants = (LeaderStays,)
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Let the clients trade at first, so that there is a snapshot."""
         super().__init__(cluster)
         for link in self._links_of_clients():

@@ -41,7 +41,7 @@ class SlowMajority(Script):
     timing = Timing(heartbeat=0.05, election_least=0.3, election_most=0.6)
     invariants = (MajorityElects,)
 
-    def __init__(self, cluster: "Cluster") -> None:
+    def __init__(self, cluster: Cluster) -> None:
         """Let the clients trade, and the disks take a random time, which faults can prolong."""
         super().__init__(cluster)
         cluster.network.heal()

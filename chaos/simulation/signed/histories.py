@@ -41,7 +41,7 @@ _CANCELS: Final = frozenset(
 class Link:
     """One entry, as the end of a history."""
 
-    before: "Link | None"
+    before: Link | None
     applied: Applied
     stamp_ns: int
     """The exchange's time, which is never below that of an earlier entry."""
@@ -56,14 +56,14 @@ class Link:
     is_accepted: bool = False
     """Whether an administrator has accepted it, or a later entry of its history."""
 
-    def agrees_with(self, other: "Link") -> bool:
+    def agrees_with(self, other: Link) -> bool:
         """Return whether the history of one of the two includes the other."""
         early, late = sorted((self, other), key=lambda one: one.depth)
         while late.before is not None and late.depth > early.depth:
             late = late.before
         return late is early
 
-    def history(self) -> list["Link"]:
+    def history(self) -> list[Link]:
         """Return all entries up to this one, the oldest first."""
         links: list[Link] = []
         link: Link | None = self
@@ -105,7 +105,7 @@ def _stake(applied: Applied) -> int:
 class Histories:
     """The entries by the chain digest after them, and the nodes whose state no history gives."""
 
-    def __init__(self, world: "World", sent: SentCommands) -> None:
+    def __init__(self, world: World, sent: SentCommands) -> None:
         """Start before the first entry."""
         self._world = world
         self._sent = sent
@@ -117,7 +117,7 @@ class Histories:
         self._stated: dict[int, list[Link]] = {}
         """For each honest node, the last point that it has stated of each history."""
 
-    def watch_store(self, host: "Host") -> None:
+    def watch_store(self, host: Host) -> None:
         """Compare each snapshot that a machine installs with a replay of its history."""
         install = host.store.install
 
@@ -131,7 +131,7 @@ class Histories:
 
         host.store.install = installed  # type: ignore[method-assign]
 
-    def watch_node(self, host: "Host", node: "Assembly", *, is_honest: bool) -> None:
+    def watch_node(self, host: Host, node: Assembly, *, is_honest: bool) -> None:
         """Record what a new process applies."""
         machine, apply, world = node.machine, node.machine.apply, self._world
 
@@ -156,7 +156,7 @@ class Histories:
 
         machine.apply = applied  # type: ignore[method-assign]
 
-    def watch_statements(self, host: "Host", node: "Assembly") -> None:
+    def watch_statements(self, host: Host, node: Assembly) -> None:
         """Record which histories an honest node tells its peers that it stands for."""
         outbound, send = node.replica.guard.outbound, node.replica.guard.outbound.send_now
         keys = {bytes(replica_key(number).verify_key) for number in host.setting.numbers}

@@ -15,7 +15,6 @@ from quorumbook.client.history.queries import lists
 from quorumbook.client.history.queries.accounts import AccountQueries
 from quorumbook.client.history.queries.markets import MarketQueries
 from quorumbook.client.history.record_lists import LIMIT_MOST as LIMIT_MOST
-from quorumbook.client.history.record_lists import Record as Record
 from quorumbook.client.history.revenue import Revenue, read_revenue
 from quorumbook.client.history.schema import check_recorded
 from quorumbook.client.history.source import HistoryBehindError, Source, read_source

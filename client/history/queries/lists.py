@@ -33,7 +33,6 @@ from quorumbook.client.history.record_lists import (
     SCANNED,
     Events,
     Part,
-    Record,
     Where,
     market_is,
     no_parlays,
@@ -228,7 +227,7 @@ class ListQueries(Reader):
         with self._reading() as transaction:
             return read_batch_times(transaction, batch)
 
-    def scan(
+    def scan[Record: tuple[Any, ...]](
         self,
         record: type[Record],
         *,
@@ -283,7 +282,7 @@ class ListQueries(Reader):
             row = transaction.row(query, (FIRST_PARLAY, local_ns))
         return int(row[0] or 0) if row else 0
 
-    def _events(
+    def _events[Record: tuple[Any, ...]](
         self, record: type[Record], events: Events, sought: Where, order: Order, limit: int
     ) -> Page[Record]:
         return read_parts(self._reading, record, partial(events.parts, order, sought), order, limit)

@@ -42,7 +42,7 @@ def find(text: str, *, rpc: str | None, data: Path) -> Result:
     chain = chain_of(data, rpc)
     with current_history(data) as transaction, failures_explained(ChainError):
 
-        async def in_history(work: Callable[[Transaction], "Search"]) -> "Search":
+        async def in_history(work: Callable[[Transaction], Search]) -> Search:
             return work(transaction)
 
         matches, notes = read(data, lambda client: find_users(text, in_history, client, chain))
@@ -54,7 +54,7 @@ def find(text: str, *, rpc: str | None, data: Path) -> Result:
     return Result({"matches": fields, "notes": notes}, *lines, failed=not matches)
 
 
-def _line(match: "Match") -> str:
+def _line(match: Match) -> str:
     """Return text and not a row, as a table would shorten the address."""
     user = match.user
     account = f"account {user.account}" if user.account else "no account yet"

@@ -73,7 +73,7 @@ def _check_rpc(rpc: str | None) -> None:
         raise click.UsageError("--rpc or QUORUMBOOK_RPC must begin with http:// or https://")
 
 
-def chain_of(data: Path, rpc: str | None) -> "Chain | None":
+def chain_of(data: Path, rpc: str | None) -> Chain | None:
     """Return the chain that --rpc names, or that the folder has on record."""
     from quorumbook.cluster.services.web.settings import ChainSettings
     from quorumbook.cluster.services.web.venue.chain import Chain
@@ -85,14 +85,14 @@ def chain_of(data: Path, rpc: str | None) -> "Chain | None":
     return Chain(ChainSettings(url, is_development=True), is_logged=False) if url else None
 
 
-def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> "Funds":
+def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> Funds:
     from quorumbook.cluster.services.web.support.funds import find_funds
 
     chain = chain_of(data, rpc)
     return clients.read(data, lambda client: find_funds(client, chain, account, address))
 
 
-def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
+def _funds_text(funds: Funds, sums: dict[str, int]) -> _Text:
     rows = [(name.replace("_", " "), usdc(amount)) for name, amount in sums.items()]
     text: _Text = [Table(("where", "USDC"), rows, "all money of the owner")]
     if len(funds.accounts) > 1:
@@ -103,7 +103,7 @@ def _funds_text(funds: "Funds", sums: dict[str, int]) -> _Text:
     return [*text, *map(_line, funds.transfers), *(f"warning: {one}" for one in funds.warnings)]
 
 
-def _line(one: "Transfer") -> str:
+def _line(one: Transfer) -> str:
     """Return text and not a row, as a table would shorten the transaction's hash."""
     line = f"{one.what} of {money(one.amount)}: {one.stage}"
     if one.payable_at and one.stage != "cancelled":

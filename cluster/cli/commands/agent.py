@@ -216,13 +216,13 @@ def stop(account: str, name: str, *, data: Path) -> Result:
     return Result({"stopped": name}, f"{name} has ended, and its cash returns to {account}")
 
 
-def _owner(data: Path, account: str) -> "Owner":
+def _owner(data: Path, account: str) -> Owner:
     from quorumbook.cluster.operations.agents import Owner
 
     return Owner(account_number(data, account), owner_of(account).key)
 
 
-def _named(data: Path, owner: "Owner", name: str | None) -> "list[Agent]":
+def _named(data: Path, owner: Owner, name: str | None) -> list[Agent]:
     from quorumbook.cluster.operations.agents import agents_of
 
     agents = agents_of(data, owner)
@@ -233,7 +233,7 @@ def _named(data: Path, owner: "Owner", name: str | None) -> "list[Agent]":
     return found
 
 
-def _record(found: "AgentReport") -> dict[str, Any]:
+def _record(found: AgentReport) -> dict[str, Any]:
     approval = found.agent.approval
     return {
         "name": found.agent.name,

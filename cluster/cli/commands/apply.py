@@ -182,7 +182,7 @@ class _Applying:
         self,
         file: Path | None,
         operator: Operator,
-        request: "Request",
+        request: Request,
         certificate: Path | None,
         *,
         waits: bool,
@@ -191,7 +191,7 @@ class _Applying:
         self._certificate, self._waits = certificate, waits
         self._in_use = operator.data / "exchange.toml"
 
-    def _chosen(self) -> "tuple[Procedures, Request]":
+    def _chosen(self) -> tuple[Procedures, Request]:
         from quorumbook.cluster.operations.launch.choosing import Procedures, procedures_for
 
         request, chosen = (
@@ -241,7 +241,7 @@ class _Applying:
             return signed
         return self._lead(request._replace(changes=True) if chosen.invites else request, chosen)
 
-    def _lead(self, request: "Request", chosen: "Procedures") -> Result:
+    def _lead(self, request: Request, chosen: Procedures) -> Result:
         from quorumbook.cluster.operations.launch import finishing, operator_folder
         from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
         from quorumbook.cluster.operations.launch.changes.unfinished import CHECKED

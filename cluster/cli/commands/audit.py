@@ -150,8 +150,8 @@ def verify(against: Path | None, *, data: Path) -> Result:
 
 
 def _verify_all(
-    folders: dict[int, Path], noted: dict[tuple[int, str], "Head"]
-) -> dict[tuple[int, str], "AuditLogReport"]:
+    folders: dict[int, Path], noted: dict[tuple[int, str], Head]
+) -> dict[tuple[int, str], AuditLogReport]:
     from quorumbook.node.audit.trail import verify_audit_log
 
     return {
@@ -163,7 +163,7 @@ def _verify_all(
     }
 
 
-def _heads(file: Path) -> dict[tuple[int, str], "Head"]:
+def _heads(file: Path) -> dict[tuple[int, str], Head]:
     """Return the last lines recorded in `file`, without those of empty logs. Raises ValueError."""
     from quorumbook.node.audit.trail import Head
 

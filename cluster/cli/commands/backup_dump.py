@@ -48,7 +48,7 @@ def command(store: str, *, data: Path) -> Result:
     return Result({"dump": written or None}, written or "the last dump is less than a week old")
 
 
-def dump_if_due(store: str, key: "BackupKey | None", address: str) -> str:
+def dump_if_due(store: str, key: BackupKey | None, address: str) -> str:
     """Return the address of a new dump, or "". Raises DeploymentError, DatabaseError, OSError."""
     from quorumbook.cluster.operations.launch.upkeep.dumps import PERIOD_SECONDS, dump_of
 
@@ -60,7 +60,7 @@ def dump_if_due(store: str, key: "BackupKey | None", address: str) -> str:
         return dumps.write(parts)
 
 
-def dumps_in(store: str, key: "BackupKey | None") -> "Dumps | None":
+def dumps_in(store: str, key: BackupKey | None) -> Dumps | None:
     """Return the dumps of a store; None without a key that can decrypt."""
     from blake3 import blake3
 

@@ -169,7 +169,7 @@ def _restore_node(address: str, target: Path, scratch: Path | None, choice: KeyC
 
 
 def backup_result(
-    done: str, folder: Path | str, manifest: "BackupManifest", *hints: str, **more: object
+    done: str, folder: Path | str, manifest: BackupManifest, *hints: str, **more: object
 ) -> Result:
     """Return what a command says about one backup."""
     facts = {"size_bytes": manifest.size_bytes, "snapshot_index": manifest.snapshot_index}
@@ -248,7 +248,7 @@ def restore_cluster(
 
 
 def _next_steps(
-    address: str, target: Path, point: "RestorePoint", choice: KeyChoice, *, has_keys: bool
+    address: str, target: Path, point: RestorePoint, choice: KeyChoice, *, has_keys: bool
 ) -> list[str]:
     options_of_key = f" --backup-key {choice.file}" * bool(choice.file)
     options_of_key += " --unverified" * (not point.backup_key)

@@ -124,7 +124,7 @@ def node_folder(deployment: Deployment, number: int) -> Path:
     return deployment.folder(number)
 
 
-async def _serve(schedule: "Schedule", metrics: Address | None) -> None:
+async def _serve(schedule: Schedule, metrics: Address | None) -> None:
     from quorumbook.cluster.runtime.service.running import until_stopped
     from quorumbook.cluster.services.backups.metrics import BackupMetrics
 

@@ -40,14 +40,14 @@ def command() -> None:
     """
 
 
-def _here() -> "tuple[Machine, ExchangeFile]":
+def _here() -> tuple[Machine, ExchangeFile]:
     from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange
 
     machine = this_machine()
     return machine, read_exchange(machine.settings / FILE)
 
 
-def _pair_here() -> "tuple[Machine, ExchangeFile, Pair]":
+def _pair_here() -> tuple[Machine, ExchangeFile, Pair]:
     from quorumbook.cluster.operations.launch.databases.replication import pair_of
 
     machine, file = _here()
@@ -81,7 +81,7 @@ def status() -> Result:
     return Result(to_builtins(servers), *(f"{host}: {_text(one)}" for host, one in servers.items()))
 
 
-def _text(found: "DatabaseStatus | None") -> str:
+def _text(found: DatabaseStatus | None) -> str:
     if found is None:
         return "does not answer"
     if not found.is_recent:

@@ -26,7 +26,7 @@ def command() -> None:
     """
 
 
-def this_machine() -> "Machine":
+def this_machine() -> Machine:
     """Return this server. Raises ClickException unless it has joined, and the caller is root."""
     from quorumbook.cluster.operations.launch.machine import HOST, Machine
 

@@ -118,7 +118,7 @@ def run(
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
 
 
-def _with_signed_parlays(markets: "MarketsFile") -> "MarketsFile":
+def _with_signed_parlays(markets: MarketsFile) -> MarketsFile:
     """Add the table [parlays] of the public file, if this is a launched server that has one."""
     from quorumbook.cluster.services.markets.sports.parlay_settings import (
         SIGNED_FILE,
@@ -253,7 +253,7 @@ def report(*, wallet: Path | None, limit: int, data: Path) -> Result:
     )
 
 
-def _house_text(house: "HouseReport") -> list[str | Table]:
+def _house_text(house: HouseReport) -> list[str | Table]:
     rows = [(*one[:-1], usdc(one.payout)) for one in house.legs]
     columns = ("market", "event", "side", "parlays", "payout")
     cash = (

@@ -299,7 +299,7 @@ def _finished(changes: MemberChanges, awaited: int, node: int = 0) -> Result:
     try:
         with Progress() as progress:
             report = changes.wait(progress, awaited)
-    except (KeyboardInterrupt, SystemExit):
+    except KeyboardInterrupt, SystemExit:
         _tell("the change goes on; `quorumbook members wait` follows it")
         raise
     if changes.is_local or not report.listed.version:

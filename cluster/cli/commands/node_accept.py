@@ -78,7 +78,7 @@ def _confirmation(deployment: Deployment, number: int) -> Confirmation:
     return status.confirmation
 
 
-def _late_report(folder: Path, found: Confirmation) -> "LateReport | None":
+def _late_report(folder: Path, found: Confirmation) -> LateReport | None:
     """Return what the node has saved about all entries that the printed command would accept.
 
     It names accounts, so it is not on the status page.
@@ -95,7 +95,7 @@ def _late_report(folder: Path, found: Confirmation) -> "LateReport | None":
     return None
 
 
-def _shown(number: int, found: Confirmation, late: "LateReport | None") -> Result:
+def _shown(number: int, found: Confirmation, late: LateReport | None) -> Result:
     lines = [
         f"node {number} has stated index {found.stated_index}",
         f"confirmed by {found.needed} of {found.replicas} replicas: index {found.confirmed_index}",

@@ -98,7 +98,7 @@ def rotate(step: str | None, *, data: Path) -> Result:
     return Result({"rotated": done, **({"waiting": waiting} if waiting else {})}, *lines)
 
 
-def _require_turn(deployment: Deployment, certificates: "Certificates", step: str) -> None:
+def _require_turn(deployment: Deployment, certificates: Certificates, step: str) -> None:
     """Raise DeploymentError if a step would cut off a node that is on another machine."""
     from quorumbook.cluster.runtime.local.key_transfer import transfer_command, waiting_nodes
 
@@ -159,7 +159,7 @@ def install(*, data: Path) -> Result:
     return Result({"node": number}, f"node {number} has its new keys")
 
 
-def _authority(deployment: Deployment) -> "Certificates":
+def _authority(deployment: Deployment) -> Certificates:
     """Return the certificates. Raises DeploymentError on any machine but the operator's."""
     from quorumbook.cluster.runtime.local.certificates import Certificates
 

@@ -87,7 +87,7 @@ def _await_others(deployment: Deployment, number: int, timeout: int) -> None:
         time.sleep(_LOOK_SECONDS)
 
 
-def _turns_of(deployment: Deployment, number: int) -> "Turns | None":
+def _turns_of(deployment: Deployment, number: int) -> Turns | None:
     """Return None until a leader tells whether the exchange has a vault, and so settlers."""
     from quorumbook.cluster.operations.releases.turns import Turns
 

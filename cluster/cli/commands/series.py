@@ -130,7 +130,7 @@ def _print_notes(notes: Iterable[str]) -> None:
 
 
 def _imported(
-    planned: "Import", new: "list[tuple[EventPlan, MarketPlan]]", summary: str, *, dry_run: bool
+    planned: Import, new: list[tuple[EventPlan, MarketPlan]], summary: str, *, dry_run: bool
 ) -> Result:
     lines = {(event.name, market.name) for event, market in new}
     markets = [
@@ -148,7 +148,7 @@ def _imported(
     return Result(record, *table, summary)
 
 
-def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
+def _as_dict(event: EventPlan, market: MarketPlan) -> dict[str, object]:
     terms = market.terms
     return {
         "event_title": event.title,
@@ -166,7 +166,7 @@ def _as_dict(event: "EventPlan", market: "MarketPlan") -> dict[str, object]:
     }
 
 
-def _row(event: "EventPlan", market: "MarketPlan") -> tuple[object, ...]:
+def _row(event: EventPlan, market: MarketPlan) -> tuple[object, ...]:
     from quorumbook.cluster.runtime.parsing.written_durations import duration_text
 
     terms, delay_ns = market.terms, market.taker_delay_ns(time.time_ns())

@@ -177,7 +177,7 @@ def _to_release(file: Path, data: Path, wait: int, *, back: bool, now: bool) -> 
         upgrade.steps.waits_for_others = not now
         try:
             (upgrade.back if back else upgrade.forward)(release)
-        except (KeyboardInterrupt, SystemExit):
+        except KeyboardInterrupt, SystemExit:
             tell("programs may be stopped; the same command goes on from here")
             raise
     folder = releases.link.resolve()
@@ -211,7 +211,7 @@ def _to_this_version(
                 keep_currency(deployment.root)
                 if not deployment.is_spread and not (data / FILE).exists():
                     save(data, read_saved(data))
-        except (KeyboardInterrupt, SystemExit):
+        except KeyboardInterrupt, SystemExit:
             print_lines(
                 "the cluster runs two versions; the same command goes on from here", err=True
             )

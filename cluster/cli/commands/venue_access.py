@@ -2,17 +2,14 @@
 
 from collections.abc import Awaitable, Callable, Iterable
 from pathlib import Path
-from typing import TypeVar
 
 from quorumbook.client import Client
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.runtime.output.failure import VotesMissingError
 from quorumbook.cluster.runtime.venue import clients
 
-_T = TypeVar("_T")
 
-
-def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = clients.OPERATOR) -> _T:
+def trade[T](data: Path, work: Callable[[Client], Awaitable[T]], key: str = clients.OPERATOR) -> T:
     """Run `work` in an open session of `key`."""
     with failures_explained():
         return clients.trade(data, work, key)
@@ -31,7 +28,7 @@ def trade_each(data: Path, works: Iterable[Callable[[Client], Awaitable[object]]
             raise VotesMissingError("\n".join(waiting))
 
 
-def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = clients.OPERATOR) -> _T:
+def read[T](data: Path, work: Callable[[Client], Awaitable[T]], key: str = clients.OPERATOR) -> T:
     """Run `work`, which only sends queries, without opening a session."""
     with failures_explained():
         return clients.read(data, work, key)

@@ -54,7 +54,7 @@ def command(
     Result(report.to_dict(), *audit_text(report), failed=not report.ok).show(as_json=as_json)
 
 
-def audit_text(report: "AuditReport") -> list[str | Table]:
+def audit_text(report: AuditReport) -> list[str | Table]:
     """Return an audit for people: a row for each node, what they have in common, all findings."""
     columns = (
         "node",

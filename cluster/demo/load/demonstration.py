@@ -86,8 +86,8 @@ class DemoReport:
     leader_after: NodeStatus
     statuses: list[NodeStatus]
     volume_lots: int
-    settlement: "Settlement"
-    audit: "AuditReport"
+    settlement: Settlement
+    audit: AuditReport
 
     def claims(self) -> list[Claim]:
         """Return every claim of the report."""

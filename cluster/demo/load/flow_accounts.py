@@ -28,7 +28,7 @@ Execute = Callable[["BulkSession", Callable[[CommandFrames], None]], Awaitable[l
 
 
 async def open_families(
-    operator: "BulkSession",
+    operator: BulkSession,
     execute: Execute,
     deposit: Deposit,
     owners: Sequence[tuple[bytes, bytes]],

@@ -54,7 +54,7 @@ class Process:
         """The file with its output."""
         return self._log
 
-    def _start(self) -> "subprocess.Popen[bytes]":
+    def _start(self) -> subprocess.Popen[bytes]:
         self._starts.append(time.monotonic())
         with self._log.open("ab") as log:
             return subprocess.Popen(

@@ -62,7 +62,7 @@ _STUCK_SECONDS: Final = 900
 @contextmanager
 def rehearsal_of(
     path: Path, folder: Path, tell: Callable[[str], None], *, by_hand: bool = False
-) -> Iterator["Rehearsal"]:
+) -> Iterator[Rehearsal]:
     """Prepare a rehearsal in a new folder, and end all its processes afterwards."""
     text, folder = without_placeholders(read_text(path)), folder.resolve()
     with without_real_variables():

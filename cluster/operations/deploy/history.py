@@ -149,5 +149,5 @@ def _compare_with_log(root: Path) -> None:
             find_source(root).ask(lambda reader: check_mark(mark, reader), _BRIEFLY)
     except HistoryMismatchError:
         raise
-    except (ClientError, DeploymentError):
+    except ClientError, DeploymentError:
         return  # A history can be read without its exchange.

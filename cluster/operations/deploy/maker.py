@@ -93,7 +93,7 @@ def maker_cash(root: Path) -> Cash | None:
         if address is None:
             return None if open_deployment(root).is_spread else Cash()
         account = read(root, partial(_account_of, address=address))
-    except (DeploymentError, OSError):
+    except DeploymentError, OSError:
         return None
     return Cash(account.cash_free, account.cash_locked) if account else Cash()
 

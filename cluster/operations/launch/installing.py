@@ -177,7 +177,7 @@ class Installation:
             places = machine.database(), machine.progress
             restore_database(self._backups(), point, *places, self.person, has_history=has_history)
 
-    def _backups(self) -> "Store":
+    def _backups(self) -> Store:
         from quorumbook.cluster.operations.launch.restored_data import open_backups
 
         return open_backups(*self._old_backups())

@@ -9,7 +9,7 @@ from base64 import b64encode, urlsafe_b64decode, urlsafe_b64encode
 from hashlib import md5
 from http import HTTPStatus
 from pathlib import Path
-from typing import Annotated, Final, TypeVar
+from typing import Annotated, Final
 
 import msgspec
 from nacl.exceptions import CryptoError
@@ -24,7 +24,6 @@ from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 from quorumbook.config.sealed_files import read_unsealed
 
-_T = TypeVar("_T")
 FILE: Final = "invitations.txt"
 DAYS: Final = 7
 """The longest time for which S3 signs a link."""
@@ -53,7 +52,7 @@ class Invitation(msgspec.Struct, frozen=True, array_like=True):
         signature = key.sign(self._statement(type(message), body)).signature
         return bytes(SecretBox(self.secret).encrypt(bytes(key.verify_key) + signature + body))
 
-    def unwrap(self, content: bytes, kind: type[_T]) -> tuple[str, _T]:
+    def unwrap[T](self, content: bytes, kind: type[T]) -> tuple[str, T]:
         """Return the writer's public key and the message. Raises RefusedError."""
         what = "the letter" if kind is messages.Letter else f"the answer of {self.name}"
         try:
@@ -109,7 +108,7 @@ def parse_invitation(text: str) -> Invitation:
     try:
         packed = zlib.decompress(urlsafe_b64decode(word + "=="))
         return msgspec.msgpack.decode(packed, type=Invitation)
-    except (ValueError, zlib.error, msgspec.DecodeError):
+    except ValueError, zlib.error, msgspec.DecodeError:
         raise FixedTextError(
             f"this is not a whole invitation: that is one long word, which begins with {_START}"
         ) from None

@@ -513,6 +513,6 @@ class _Leading:
         quiet = changed(self._person, tell=lambda _: None)
         try:
             restored_data.confirmed_point(store, replicas, self._data, quiet)
-        except (StoreError, FileNotFoundError):  # Too early, its message speaks of a forgery.
+        except StoreError, FileNotFoundError:  # Too early, its message speaks of a forgery.
             return f"a confirmed backup in {address} (the units quorumbook-backup@N make it)"
         return ""

@@ -90,7 +90,7 @@ def _in_settings(machine: Machine, proposal: Proposal, needs: Needs) -> _Found:
     for file in sorted(filter(Path.exists, generated), reverse=True):
         try:
             own, wanted = dotted(read_values(file)), dotted(generated[file])
-        except (ConfigError, ValueError):
+        except ConfigError, ValueError:
             yield file, _WHOLE
             continue
         names = (own | wanted).keys() - {*_OF_THE_LOG}

@@ -4,7 +4,9 @@ import json
 import os
 import shutil
 import socket
+import stat
 import subprocess
+import sys
 import tarfile
 from collections.abc import Sequence
 from contextlib import AbstractContextManager, closing
@@ -100,6 +102,17 @@ class Machine:
         wanted = (one for one in _SERVERS if one in parts)
         if missing := [one for one in wanted if not (self.root / _SERVERS[one]).exists()]:
             raise FixedTextError(f"this machine needs: apt install {' '.join(missing)}")
+        self.check_python(Path(sys.base_prefix))
+
+    def check_python(self, folder: Path) -> None:
+        """Raise RefusedError if the programs' users could not run the Python in a folder."""
+        inside = folder.resolve().relative_to("/")
+        for one in (self.root / part for part in (inside, *inside.parents[:-1])):
+            if one.exists() and not one.stat().st_mode & stat.S_IXOTH:
+                raise FixedTextError(
+                    "this machine's Python is in a private folder, where the programs cannot run "
+                    "it: see docs/operate/install.md#python-on-a-server"
+                )
 
     def install(self, folder: Path) -> None:
         """Put the files of a machine's folder in place, and start its servers."""

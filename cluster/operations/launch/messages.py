@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from enum import IntEnum
 from pathlib import Path
-from typing import Annotated, Final, Literal, TypeVar
+from typing import Annotated, Final, Literal
 
 import msgspec
 from blake3 import blake3
@@ -34,7 +34,6 @@ from quorumbook.cluster.runtime.local.deployment import (
 )
 from quorumbook.cluster.services.backups.restore_point import RestorePoint
 
-_T = TypeVar("_T")
 SIGNER: Final = "signer"
 """The name of the key with which a node's machine signs for the vault."""
 _FINGERPRINT_BYTES: Final = 20
@@ -351,7 +350,7 @@ def encode(value: object) -> bytes:
     return msgspec.json.encode(value, order="deterministic")
 
 
-def decode(content: bytes, kind: type[_T], origin: object) -> _T:
+def decode[T](content: bytes, kind: type[T], origin: object) -> T:
     """Return the value in some JSON. Raises RefusedError."""
     try:
         return msgspec.json.decode(content, type=kind)
@@ -384,7 +383,7 @@ def seal(value: object, public: str) -> bytes:
     return SealedBox(key).encrypt(encode(value))
 
 
-def unseal(sealed: bytes, kind: type[_T], key: SigningKey) -> _T:
+def unseal[T](sealed: bytes, kind: type[T], key: SigningKey) -> T:
     """Return what `seal` has encrypted. Raises RefusedError."""
     try:
         content = SealedBox(key.to_curve25519_private_key()).decrypt(sealed)

@@ -72,5 +72,5 @@ def _chain_of(url: str) -> int | None:
     try:
         answer = fetch(Request(url, "POST", _QUESTION, headers, _SECONDS, is_idempotent=True))
         return int(json.loads(answer.content)["result"], 16)
-    except (OSError, ValueError, LookupError, TypeError):
+    except OSError, ValueError, LookupError, TypeError:
         return None

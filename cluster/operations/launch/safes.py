@@ -113,7 +113,7 @@ class Safe:
         """Return which of today's operators have signed a change. Raises DeploymentError."""
         return signed.signers(self.file, self.cluster_id, self.quorum)
 
-    def with_applied(self, signed: SignedSettings | None) -> "Safe":
+    def with_applied(self, signed: SignedSettings | None) -> Safe:
         """Return a copy that has a later change."""
         if signed is None:
             return self

@@ -62,7 +62,7 @@ class SignedSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
         """The bytes of its file."""
         return msgspec.json.encode(self, order="deterministic")
 
-    def with_signature(self, key: SigningKey) -> "SignedSettings":
+    def with_signature(self, key: SigningKey) -> SignedSettings:
         """Return a copy that one more operator has signed."""
         own = {bytes(key.verify_key).hex(): key.sign(self.statement.message).signature}
         return msgspec.structs.replace(self, signatures=self.signatures | own)
@@ -98,5 +98,5 @@ def parse_signed(content: bytes) -> SignedSettings:
     """Return the content of a file, not yet verified. Raises DeploymentError."""
     try:
         return msgspec.json.decode(content, type=SignedSettings)
-    except (msgspec.DecodeError, UnicodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeError, RecursionError:
         raise DeploymentError("the signed settings are damaged, or from a newer release") from None

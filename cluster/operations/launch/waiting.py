@@ -2,12 +2,10 @@
 
 from collections.abc import Callable, Generator
 from contextlib import closing
-from typing import TypeVar
 
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 
-_T = TypeVar("_T")
-Waits = Generator[str, None, _T]
+type Waits[T] = Generator[str, None, T]
 
 
 class RefusedError(DeploymentError):
@@ -18,7 +16,7 @@ class FixedTextError(RefusedError):
     """Its message has no text of the first operator or the bucket, so `join` may show it."""
 
 
-def retried(what: str, call: Callable[[], _T]) -> Waits[_T]:
+def retried[T](what: str, call: Callable[[], T]) -> Waits[T]:
     """Return the result of a call, and repeat it while a service fails. Raises RefusedError."""
     while True:
         try:
@@ -29,14 +27,14 @@ def retried(what: str, call: Callable[[], _T]) -> Waits[_T]:
             yield f"{what} ({reason_of(error)})"
 
 
-def reworded(steps: Waits[_T], reword: Callable[[str], str]) -> Waits[_T]:
+def reworded[T](steps: Waits[T], reword: Callable[[str], str]) -> Waits[T]:
     """Run a procedure, and change each text that it waits with."""
     with closing(steps):
         try:
             while True:
                 yield reword(next(steps))
         except StopIteration as end:
-            result: _T = end.value
+            result: T = end.value
             return result
 
 

@@ -277,7 +277,7 @@ def _common_part(operator: str, passwords: Mapping[str, str] | None) -> str:
     )
 
 
-def set_web_password(owner: "Database", verifier: str) -> None:
+def set_web_password(owner: Database, verifier: str) -> None:
     """Give the web's role the hash of a password. The caller has checked its form."""
     with owner.transaction() as transaction:
         # A role may change its own password, so this needs no superuser.
@@ -285,7 +285,7 @@ def set_web_password(owner: "Database", verifier: str) -> None:
         transaction.execute(f"ALTER ROLE {role_name('web')} PASSWORD '{verifier}'")
 
 
-def renew_login(operator: "Database", person: str, verifier: str) -> None:
+def renew_login(operator: Database, person: str, verifier: str) -> None:
     """Give a role of `PEOPLE` the hash of a new password, and end its sessions."""
     role = role_name(person)
     ending = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE usename = ?"

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Iterab
 from contextlib import asynccontextmanager
 from pathlib import Path
 from random import SystemRandom
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client.errors import ClientError, NotConnectedError, QueryRefusedError
 from quorumbook.client.record_types.member_records import parse_members
@@ -28,7 +28,6 @@ from quorumbook.node.membership.requests import Change, ChangeRefusedError, Memb
 from quorumbook.node.membership.signed_requests import sign_request
 from quorumbook.node.protocol import messages, refusals
 
-_T = TypeVar("_T")
 _FEWEST_NODES: Final = 3
 _SIGNATURE_LASTS_NS: Final = 300 * 10**9
 _EXPLAINED: Final[dict[int, str]] = {
@@ -191,11 +190,11 @@ class MemberAccess:
         finally:
             await nodes.close()
 
-    def _run(self, work: Callable[[Reader], Awaitable[_T]], seconds: float | None = None) -> _T:
+    def _run[T](self, work: Callable[[Reader], Awaitable[T]], seconds: float | None = None) -> T:
         timing = ClientTiming() if seconds is None else ClientTiming(open=seconds, reply=seconds)
         tls = self._deployment.client_authorities()
 
-        async def run() -> _T:
+        async def run() -> T:
             reader = Reader(self._nodes, self._key, timing=timing, random=SystemRandom(), tls=tls)
             try:
                 return await work(reader)

@@ -103,7 +103,7 @@ def check_program() -> Finding:
     found = f"quorumbook {version}, {form}"
     if form == "compiled":
         return Finding("program", "ok", found)
-    advice = "`apt install gcc python3-dev`, then install again: compiled, it is far faster"
+    advice = "get gcc and Python's headers, then install again: compiled, it is far faster"
     return Finding("program", "warning", found, advice)
 
 

@@ -43,6 +43,6 @@ def checked_url(url: str) -> str:
         has_more = parts.path.strip("/") or parts.query or parts.fragment or "@" in parts.netloc
         if parts.scheme == "https" and port != 0 and not has_more:
             return f"https://{Endpoint(host, port or 443)}".removesuffix(":443")
-    except (ValueError, DeploymentError):
+    except ValueError, DeploymentError:
         pass
     raise DeploymentError("it must be like https://trade.example: with TLS, and without a path")

@@ -40,11 +40,11 @@ class Quorum(msgspec.Struct, frozen=True):
         """Return how many must sign. `file` is the reader's own: play money has one operator."""
         return 1 if file.kind == Kind.PLAY else self.size
 
-    def covers(self, other: "Quorum") -> bool:
+    def covers(self, other: Quorum) -> bool:
         """Return whether it is at least as strict as another one."""
         return self.size >= other.size and self.revoked >= other.revoked
 
-    def combined(self, other: "Quorum") -> "Quorum":
+    def combined(self, other: Quorum) -> Quorum:
         """Return the least strict one that covers both."""
         return Quorum(max(self.size, other.size), self.revoked | other.revoked)
 

@@ -102,7 +102,7 @@ def read_release(path: Path) -> SignedRelease:
         if hash_of(release.archive) != release.statement.release:
             raise DeploymentError(f"{path} was changed after it was signed")
         commit_of(release.archive)
-    except (ValueError, msgspec.DecodeError, tarfile.TarError):
+    except ValueError, msgspec.DecodeError, tarfile.TarError:
         raise DeploymentError(
             f"{path} is incomplete, or is no file of `quorumbook release sign`"
         ) from None

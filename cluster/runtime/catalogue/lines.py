@@ -48,7 +48,7 @@ class Line(NamedTuple):
         """A match has at most one line with each such name."""
         return self.code if self.kind is LineKind.MAP else self.kind.value
 
-    def swapped(self) -> "Line":
+    def swapped(self) -> Line:
         """Return the same bet for a list that names the teams in the other order."""
         return self._replace(number=-self.number) if self.is_spread else self
 

@@ -6,7 +6,7 @@ import secrets
 from bisect import bisect_right
 from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Annotated, Final, NamedTuple, TypeVar
+from typing import Annotated, Final, NamedTuple
 
 from msgspec import Meta, Struct
 
@@ -92,9 +92,6 @@ class DayTerms(Struct, frozen=True, omit_defaults=True, forbid_unknown_fields=Tr
         return hashlib.sha256(bytes.fromhex(self.secret)).digest()
 
 
-_Terms = TypeVar("_Terms", Pool, ReferralTerms)
-
-
 def day_of(time_ns: int) -> int:
     """Return the beginning of a time's day in UTC."""
     return time_ns - time_ns % DAY_NS
@@ -105,7 +102,7 @@ def day_text(time_ns: int) -> str:
     return datetime.fromtimestamp(time_ns // 10**9, UTC).date().isoformat()
 
 
-def in_force(changes: Sequence[_Terms], time_ns: int) -> _Terms | None:
+def in_force[Terms: (Pool, ReferralTerms)](changes: Sequence[Terms], time_ns: int) -> Terms | None:
     """Return the last of some changes, the oldest first, that was made up to a time."""
     place = bisect_right(changes, time_ns, key=lambda one: one.since_ns)
     return changes[place - 1] if place else None

@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client.history.database import (
     Database,
@@ -32,7 +32,6 @@ from quorumbook.cluster.runtime.catalogue import (
     season_boundaries,
 )
 
-_Found = TypeVar("_Found")
 SCHEMA: Final = "web"
 LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=5.0, idle=10.0)
 WAIT_SECONDS: Final = 8.0
@@ -197,11 +196,11 @@ class Store:
             if found != len(one.MIGRATIONS):
                 self.database.migrate(one.SCHEMA, one.MIGRATIONS)
 
-    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def read[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` reads. Raises DatabaseError."""
         return await self._in_thread(work, read_only=True)
 
-    async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def write[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` returns once its changes are durable. Raises DatabaseError."""
         return await self._in_thread(work, read_only=False)
 
@@ -215,8 +214,10 @@ class Store:
         self._threads.shutdown(wait=False, cancel_futures=True)
         self.database.close()
 
-    async def _in_thread(self, work: Callable[[Transaction], _Found], *, read_only: bool) -> _Found:
-        def run() -> _Found:
+    async def _in_thread[Found](
+        self, work: Callable[[Transaction], Found], *, read_only: bool
+    ) -> Found:
+        def run() -> Found:
             with self.database.transaction(read_only=read_only) as transaction:
                 return work(transaction)
 

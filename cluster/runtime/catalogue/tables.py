@@ -254,7 +254,7 @@ def write_evidence(
     written = own_entry(transaction, Kind.MARKET, market, subjects).get("evidence", "")
     try:
         known = msgspec.json.decode(written, type=dict[str, KeptText])
-    except (msgspec.DecodeError, RecursionError):  # It has none, or a thief has written it.
+    except msgspec.DecodeError, RecursionError:  # It has none, or a thief has written it.
         known = {}
     wanted = KeptText(price, text)
     if known.get(digest.hex()) != wanted:

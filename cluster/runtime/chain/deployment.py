@@ -131,7 +131,7 @@ def has_plain_creation(
         if web3.eth.get_transaction_receipt(first)["contractAddress"] != vault.address:
             return False
         sent = bytes(web3.eth.get_transaction(first)["input"])
-    except (NodeError, Web3Exception):
+    except NodeError, Web3Exception:
         return None
     *arguments, _, delay = terms
     arguments += [delay] * code.sets_delay

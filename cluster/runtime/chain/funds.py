@@ -26,7 +26,7 @@ class Funds(NamedTuple):
     block_time: int
     """Seconds since 1970."""
 
-    def is_same(self, other: "Funds") -> bool:
+    def is_same(self, other: Funds) -> bool:
         """Return whether only the block differs."""
         return self._replace(block=other.block, block_time=other.block_time) == other
 

@@ -2,14 +2,13 @@
 
 import struct
 from collections.abc import Callable
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
 from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, RefusedError
 from quorumbook.cluster.runtime.chain.vault_versions import contract_of
 
-Item = TypeVar("Item")
 Amounts = tuple[tuple[int, int], ...]
 """Accounts or markets, each with a number."""
 NO_FALLBACK: Final = 2**16 - 1
@@ -78,7 +77,7 @@ class _Reader:
         self.offset = end
         return value
 
-    def several(self, item: Callable[[], Item]) -> tuple[Item, ...]:
+    def several[Item](self, item: Callable[[], Item]) -> tuple[Item, ...]:
         return tuple(item() for _ in range(self.number(2)))
 
     def rows(self, layout: struct.Struct) -> tuple[tuple[int, int], ...]:

@@ -3,7 +3,7 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Any, Final, TypeVar, cast
+from typing import Any, Final, cast
 
 from quorumbook.cluster.runtime.chain.vault_chain import (
     Batch,
@@ -17,8 +17,6 @@ from quorumbook.cluster.runtime.chain.vault_chain import (
     SettledPart,
     VaultSettings,
 )
-
-_T = TypeVar("_T")
 
 
 class RecentChain:
@@ -37,12 +35,12 @@ class RecentChain:
         """Clear the cache."""
         self._known = {}
 
-    async def _recent(self, what: str, ask: Callable[[], Awaitable[_T]]) -> _T:
+    async def _recent[T](self, what: str, ask: Callable[[], Awaitable[T]]) -> T:
         async with self._asking[what]:
             known = self._known  # Answers that were cleared meanwhile must not return.
             if what not in known:
                 known[what] = await ask()
-            found: _T = known[what]
+            found: T = known[what]
             return found
 
     async def terms(self) -> VaultSettings:

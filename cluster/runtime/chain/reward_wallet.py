@@ -6,7 +6,7 @@ paid the owner just the same.
 """
 
 from collections.abc import Sequence
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.runtime.chain.event_search import Event, EventSearch
 from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
@@ -28,7 +28,6 @@ GAS_PRICE_MAX: Final = 10**9
 """Wei. A payment then costs about 0.0001 ETH at most."""
 _RECEIPT_SECONDS: Final = 30.0
 _UNLIMITED: Final = (1 << 256) - 1
-_Result = TypeVar("_Result")
 
 
 class Payment(NamedTuple):
@@ -148,7 +147,7 @@ class RewardWallet:
         await self._run(self._sender.receipts(list(sent), _RECEIPT_SECONDS))
         return len(sent)
 
-    async def _run(self, steps: Steps[_Result]) -> _Result:
+    async def _run[Result](self, steps: Steps[Result]) -> Result:
         # Steps cannot begin again, so the list changes the provider between two calls.
         try:
             return await run_async(steps, self._provider.ask)

@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from typing import Any, Final, NamedTuple, TypeVar, cast
+from typing import Any, Final, NamedTuple, cast
 from urllib.parse import urlsplit
 
 from eth_typing import ChecksumAddress
@@ -24,8 +24,6 @@ from quorumbook.contracts.json_rpc import Answer, NodeError
 from quorumbook.contracts.providers import comparison
 from quorumbook.contracts.providers.provider_list import ProviderList
 from quorumbook.contracts.reduced_limit import RETRY_SECONDS, ReducedLimit
-
-Result = TypeVar("Result")
 
 BEHIND_MAX: Final = cast("Mapping[Depth, int]", comparison.BEHIND_MAX)
 
@@ -165,7 +163,7 @@ class RpcNodes:
         self.base_fee = 0
         """The price of a unit of gas in the newest known block, in wei."""
 
-    async def ask(
+    async def ask[Result](
         self, depth: Depth, work: Callable[[View], Awaitable[Result]], *, needs_two: bool = False
     ) -> Result:
         """Return the result of `work` from the first node that can do it.
@@ -178,7 +176,7 @@ class RpcNodes:
         for node in (self._confirming if needs_two else self._nodes) * self._tries:
             try:
                 return await work(await self._view(node, depth))
-            except (ChainError, RefusedError, AssertionError):
+            except ChainError, RefusedError, AssertionError:
                 raise
             except Exception as error:  # noqa: BLE001 - nonsense fails anywhere, in libraries, too
                 failures.append(f"{node.name} {_described(error)}")
@@ -190,7 +188,7 @@ class RpcNodes:
             f"no node of chain {self.chain_id} can be used: {'; '.join(dict.fromkeys(failures))}"
         )
 
-    async def run(self, steps: Steps[Result]) -> Result:
+    async def run[Result](self, steps: Steps[Result]) -> Result:
         """Do work that needs no fixed block, which saves a request. Raises ChainError."""
         try:
             return await run_async(steps, self._whole_list.ask)

@@ -7,14 +7,13 @@ import asyncio
 import time
 from collections.abc import Awaitable, Callable, Generator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from eth_abi.exceptions import DecodingError
 
 if TYPE_CHECKING:
     from web3 import Web3
 
-Result = TypeVar("Result")
 Call = tuple[str, Any]
 Answer = dict[str, Any]
 _NONSENSE: Final = (AttributeError, DecodingError, LookupError, TypeError, ValueError)
@@ -36,10 +35,10 @@ class Pause(NamedTuple):
 
 
 Step = list[Call] | Concurrent | Pause
-Steps = Generator[Step, list[Answer], Result]
+type Steps[Result] = Generator[Step, list[Answer], Result]
 
 
-def run(steps: Steps[Result], web3: "Web3") -> Result:
+def run[Result](steps: Steps[Result], web3: Web3) -> Result:
     """Do the work with a blocking connection. Raises NodeError."""
     provider: Any = web3.provider
 
@@ -69,7 +68,7 @@ def run(steps: Steps[Result], web3: "Web3") -> Result:
     return result
 
 
-async def run_async(
+async def run_async[Result](
     steps: Steps[Result], ask: Callable[[list[Call]], Awaitable[list[Answer]]]
 ) -> Result:
     """Do the work with a function that sends calls to a node. Raises NodeError."""

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 from eth_abi.exceptions import DecodingError
 from web3.exceptions import ContractLogicError
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from eth_typing import ChecksumAddress
     from web3 import Web3
 
-_T = TypeVar("_T")
 _TRIES: Final = 3
 ASKED_AT_ONCE: Final = 100
 """Questions in one request. Providers limit them, some to 100."""
@@ -29,7 +28,7 @@ ASKED_AT_ONCE: Final = 100
 class VaultReader:
     """What a vault says now, what its history says, and what to send it."""
 
-    def __init__(self, url: str, web3: "Web3", vault: "ChecksumAddress") -> None:
+    def __init__(self, url: str, web3: Web3, vault: ChecksumAddress) -> None:
         """Use a connection to `url` that is open."""
         self.url: Final = url
         self.web3: Final = web3
@@ -41,7 +40,7 @@ class VaultReader:
         """Return the contract's version. The first one does not say."""
         try:
             (found,) = call_vault(self.web3, self.vault, "VERSION", version=2)
-        except (ContractLogicError, DecodingError):
+        except ContractLogicError, DecodingError:
             return 1
         return int(found)
 
@@ -84,12 +83,12 @@ class VaultReader:
         data = vault_interface(self.version).call(function, *arguments)
         return Call(self.chain_id, bytes.fromhex(self.vault[2:]), data)
 
-    def read_history(
+    def read_history[T](
         self,
-        work: Callable[[Web3Chain], Awaitable[_T]],
+        work: Callable[[Web3Chain], Awaitable[T]],
         first_block: int,
         calls: tuple[bytes, ...] = (),
-    ) -> _T:
+    ) -> T:
         """Return what `work` makes of the vault's history, which begins in `first_block` or later.
 
         This is faster if the node knows the state of old blocks. `calls` is the calldata of batches
@@ -106,7 +105,7 @@ class VaultReader:
             needs_two="never",  # An owner must be able to leave through the last provider.
         )
 
-        async def run() -> _T:
+        async def run() -> T:
             chain = Web3Chain(place)
             try:
                 return await work(chain)
@@ -138,6 +137,6 @@ def open_vault(
 def _is_vault(found: VaultReader) -> bool:
     try:
         found.call("progress")
-    except (ContractLogicError, DecodingError):
+    except ContractLogicError, DecodingError:
         return False
     return True

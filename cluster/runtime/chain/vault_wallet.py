@@ -29,7 +29,7 @@ _DEVELOPMENT_GIFT: Final = 10**18
 class VaultWallet(VaultReader):
     """One account of the chain, which signs and pays, and one vault."""
 
-    def __init__(self, found: VaultReader, account: "LocalAccount") -> None:
+    def __init__(self, found: VaultReader, account: LocalAccount) -> None:
         """Use the connection to a vault that is being looked at."""
         super().__init__(found.url, found.web3, found.vault)
         self._account: Final = account

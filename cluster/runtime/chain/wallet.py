@@ -94,7 +94,7 @@ def deposit(url: str, places: tuple[str, str], owners: Sequence[bytes], amount: 
     return count
 
 
-def pass_time(web3: "Web3", seconds: int) -> None:
+def pass_time(web3: Web3, seconds: int) -> None:
     """Move a development chain's clock on."""
     from web3.types import RPCEndpoint
 
@@ -112,8 +112,8 @@ def make_final(url: str) -> None:
 
 
 def call_vault(
-    web3: "Web3",
-    vault: "ChecksumAddress",
+    web3: Web3,
+    vault: ChecksumAddress,
     function: str,
     *arguments: object,
     block: int | None = None,
@@ -126,9 +126,9 @@ def call_vault(
 
 
 def send(
-    web3: "Web3",
-    sender: "LocalAccount",
-    to: "ChecksumAddress",
+    web3: Web3,
+    sender: LocalAccount,
+    to: ChecksumAddress,
     calls: Sequence[bytes],
     gas: int | None = _CALL_GAS,
     value: int = 0,

@@ -3,7 +3,7 @@
 import math
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from functools import partial
-from typing import Final, Literal, TypeVar
+from typing import Final, Literal
 
 import msgspec
 from eth_typing import ChecksumAddress
@@ -55,7 +55,6 @@ A test compares the artefact.
 _LANES_A_WORD: Final = 4
 _LANE_SIZE: Final = 8
 _WORD_SIZE: Final = 32
-Event = TypeVar("Event", Batch, Entry, SettledPart)
 
 
 class Settings(msgspec.Struct, frozen=True, kw_only=True):
@@ -351,7 +350,7 @@ class Web3Chain:
         )
         return await self._nodes.ask("latest", search)
 
-    async def _read(
+    async def _read[Event: (Batch, Entry, SettledPart)](
         self, read: Callable[[View, int, int], Awaitable[list[Event]]], first: int, last: int
     ) -> list[Event]:
         """Read history at a final block if it has the first requested item, else at the newest."""

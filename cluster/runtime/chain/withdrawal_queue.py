@@ -108,23 +108,23 @@ class WithdrawalReader(NamedTuple):
         return (first if first < end else 0), any(one.number == 1 for one in oldest)
 
 
-def queued(vault: "VaultReader", account: int | None = None) -> list[Queued]:
+def queued(vault: VaultReader, account: int | None = None) -> list[Queued]:
     """Return what waits, of one account or of all, oldest first."""
     return run(WithdrawalReader(vault.vault, vault.version).waiting(account), vault.web3)
 
 
-def still_queued(vault: "VaultReader", withdrawals: Iterable[Queued]) -> list[Queued]:
+def still_queued(vault: VaultReader, withdrawals: Iterable[Queued]) -> list[Queued]:
     """Return what is left of some withdrawals now."""
     reading = WithdrawalReader(vault.vault, vault.version).read(one.number for one in withdrawals)
     return [one for one in run(reading, vault.web3) if one.amount]
 
 
-def cancelled(vault: "VaultReader") -> range:
+def cancelled(vault: VaultReader) -> range:
     """Return the numbers of withdrawals that are cancelled: anybody may return them."""
     return vault.contract.cancelled(vault)
 
 
-def queued_after(vault: "VaultReader", batch: int, first_block: int) -> list[Queued]:
+def queued_after(vault: VaultReader, batch: int, first_block: int) -> list[Queued]:
     """Return what waits of all batches after one.
 
     The vault numbers withdrawals as they are queued. How many there were is asked of a node that
@@ -134,6 +134,6 @@ def queued_after(vault: "VaultReader", batch: int, first_block: int) -> list[Que
     return [one for one in queued(vault) if one.number > older]
 
 
-def queued_until(vault: "VaultReader", batch: int, first_block: int) -> int:
+def queued_until(vault: VaultReader, batch: int, first_block: int) -> int:
     """Return the number of the last withdrawal that batches up to one have queued."""
     return vault.read_history(lambda chain: chain.withdrawals(batch), first_block)

@@ -38,7 +38,7 @@ def is_free(end: Endpoint) -> bool:
     """
     try:
         found = socket.getaddrinfo(*end, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return True
     return all(_can_bind(family, address) for family, _, _, _, address in found)
 

@@ -110,15 +110,15 @@ class Deployment:
         """Return the port from which those of all programs on this machine are counted."""
         try:
             return int((self.root / BASE_PORT).read_text())
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             first = self.members[0]
             return first.client_port - PORTS_PER_NODE * first.number
 
-    def reopened(self) -> "Deployment":
+    def reopened(self) -> Deployment:
         """Return the cluster with the members that its files name now; itself if none is usable."""
         try:
             return open_deployment(self.root)
-        except (ConfigError, DeploymentError):
+        except ConfigError, DeploymentError:
             return self
 
     def folder(self, number: int) -> Path:
@@ -286,7 +286,7 @@ def open_to_stop(root: Path) -> Deployment:
     """
     try:
         return open_deployment(root)
-    except (ConfigError, DeploymentError):
+    except ConfigError, DeploymentError:
         if not node_folders(root):
             raise
         return Deployment(root, (), "")

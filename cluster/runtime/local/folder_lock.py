@@ -16,7 +16,7 @@ from quorumbook.cluster.runtime.local.process_table import describe, lock_owner
 from quorumbook.cluster.runtime.local.secret_files import sync_folder
 from quorumbook.cluster.runtime.output.console import print_lines
 
-_held: "Final[set[tuple[int, int, int]]]" = set()
+_held: Final[set[tuple[int, int, int]]] = set()
 """Thread, device and inode of the folders that this process has locked."""
 
 

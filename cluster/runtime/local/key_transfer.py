@@ -56,7 +56,7 @@ def install_keys(deployment: Deployment, content: bytes) -> int:
         keys = msgspec.json.decode(content, type=NodeKeys)
         cluster_key = bytes.fromhex(keys.cluster_key)
         _check(keys, cluster_key)
-    except (msgspec.DecodeError, KeyError, ValueError):
+    except msgspec.DecodeError, KeyError, ValueError:
         raise DeploymentError(
             "the input is not the output of `quorumbook keys export`; nothing was changed"
         ) from None

@@ -21,7 +21,7 @@ from quorumbook.node.folder_owner import FolderOwner, other_owner
 _SIGNS: Final = ("node-[1-9]*", "settler-[1-9]*", "node.toml", "settler.toml", "web.toml")
 """A folder with one of these is that of a cluster or of one of its programs."""
 _DEPTH_MAX: Final = 4
-_watched: "Final[dict[Path, dict[Path, os.stat_result]]]" = {}
+_watched: Final[dict[Path, dict[Path, os.stat_result]]] = {}
 """The entries below each folder before the command."""
 
 

@@ -111,7 +111,7 @@ def _sender(process: int) -> Iterator[Callable[[signal.Signals], None]]:
         handle = os.pidfd_open(process)
     except ProcessLookupError:
         raise
-    except (AttributeError, OSError):
+    except AttributeError, OSError:
         # Some builds of Python lack it, and some containers forbid it. Then the number could only
         # be reused between the last check and the signal.
         yield lambda kind: os.kill(process, kind)

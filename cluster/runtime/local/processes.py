@@ -59,7 +59,7 @@ LEADER_SECONDS_MAX: Final = 60.0
 STOP_SECONDS_MAX: Final = 15.0
 _LOADING_POLL_SECONDS: Final = 0.5
 _SILENCED_BYTES: Final = 1 << 20
-_children: "Final[list[tuple[Path, int, subprocess.Popen[bytes]]]]" = []
+_children: Final[list[tuple[Path, int, subprocess.Popen[bytes]]]] = []
 """Nodes started by this process, by cluster and number. They keep running when it ends."""
 
 
@@ -135,7 +135,7 @@ class _Start(NamedTuple):
     """A node's process that may not serve yet."""
 
     number: int
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
     said_before: int
     """Size of its `stderr.log` before the start."""
 
@@ -244,7 +244,7 @@ def spawn_node(
     *,
     recover: bool = False,
     program: Program | None = None,
-) -> "subprocess.Popen[bytes]":
+) -> subprocess.Popen[bytes]:
     """Start one node's process and return it at once."""
     program = program or Program.own()
     command = [
@@ -388,7 +388,7 @@ def _signal_all(
     return failures
 
 
-def _reap(child: "subprocess.Popen[bytes]") -> None:
+def _reap(child: subprocess.Popen[bytes]) -> None:
     try:
         child.wait(STOP_SECONDS_MAX)
     except subprocess.TimeoutExpired:

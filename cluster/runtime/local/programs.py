@@ -37,7 +37,7 @@ class Program(msgspec.Struct, frozen=True):
     """PYTHONPATH."""
 
     @staticmethod
-    def own() -> "Program":
+    def own() -> Program:
         """Return the program that this process runs."""
         path = os.environ.get(_PATH, "")
         folder = Path(__file__).resolve().parents[3]
@@ -61,7 +61,7 @@ class Program(msgspec.Struct, frozen=True):
         # A person's passphrase must not stay in a program, or in the record of its upgrade.
         return {name: one for name, one in variables.items() if not name.endswith("_PASSPHRASE")}
 
-    def is_same(self, other: "Program") -> bool:
+    def is_same(self, other: Program) -> bool:
         """Return whether both are one installation, whatever its interpreter is called."""
         folders = [os.path.realpath(Path(one.python).parent) for one in (self, other)]
         return folders[0] == folders[1] and self.path == other.path

@@ -41,7 +41,7 @@ _PROGRAM: Final = (
 It may run another release, and all have this entry point.
 """
 SETTLEMENT: Final = ("chain", "settler-*")
-_children: "Final[list[subprocess.Popen[bytes]]]" = []
+_children: Final[list[subprocess.Popen[bytes]]] = []
 """Processes started by this one. They keep running when it ends."""
 _fork_server: Final[ContextVar[ForkServer | None]] = ContextVar("fork_server", default=None)
 

@@ -93,7 +93,7 @@ def currency_in(folder: Path) -> str:
     """Return the name of the money of the cluster in a folder."""
     try:
         return (folder / CURRENCY_FILE).read_text(encoding="utf-8").strip()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return "USDC"
 
 

@@ -12,12 +12,12 @@ if TYPE_CHECKING:
     from quorumbook.node.confirmation.late_entries import LateReport
 
 
-def late_dict(report: "LateReport") -> dict[str, Any]:
+def late_dict(report: LateReport) -> dict[str, Any]:
     """Return the report for programs. Money is in micro-USDC."""
     return {**report._asdict(), "effects": [one._asdict() for one in report.effects]}
 
 
-def late_lines(report: "LateReport") -> Iterator[str]:
+def late_lines(report: LateReport) -> Iterator[str]:
     """Yield the report for people."""
     yield f"The late entries from index {report.first_index} to {report.last_index} have:"
     yield from (
@@ -33,7 +33,7 @@ def late_lines(report: "LateReport") -> Iterator[str]:
         )
 
 
-def _text(effect: "Effect") -> str:
+def _text(effect: Effect) -> str:
     size = shares(effect.lots)
     if not effect.intent:
         return f"{effect.what} orders for {size} shares"

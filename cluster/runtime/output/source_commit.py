@@ -25,7 +25,7 @@ def source_commit(sources: Path = _SOURCES) -> str:
     try:
         commit = _git(sources, "rev-parse", "HEAD")
         changed = _git(sources, "status", "--porcelain", "--untracked-files=no")
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return UNKNOWN
     return commit[:12] + ("+changes" if changed else "")
 

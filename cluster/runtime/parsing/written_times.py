@@ -140,7 +140,7 @@ def _local_time(text: str, *, day_first: bool | None) -> datetime:
             parser.parse(ordered, default=datetime(*default), tzinfos=_no_zone)  # noqa: DTZ001
             for default in ((2000, 1, 1), (2004, 3, 3))
         }
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise unknown from None
     if len(readings) > 1:
         raise unknown

@@ -43,7 +43,7 @@ def read_progress(folder: Path) -> BackupProgress | None:
     file = folder / PROGRESS_FILE
     try:
         return msgspec.json.decode(file.read_bytes(), type=BackupProgress)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     except (OSError, msgspec.DecodeError) as error:
         return BackupProgress(0, time.time_ns(), f"{file} cannot be read: {error}")

@@ -29,6 +29,6 @@ def ask_health(address: Endpoint, path: str = "/readyz") -> str:
         if failed := ", ".join(name for name, is_ok in said["checks"].items() if not is_ok):
             return visible(f"{said['status']}: {failed}")
         text = str(said["status"])
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         pass
     return OK if answer.status == HTTPStatus.OK else visible(text or f"status {answer.status}")

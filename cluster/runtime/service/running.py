@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import ExitStack, suppress
 from functools import partial
-from typing import TypeVar
 from wsgiref.types import WSGIApplication
 
 import structlog
@@ -18,18 +17,17 @@ from quorumbook.config import Endpoint
 from quorumbook.node.passing_errors import wait_out
 from quorumbook.node.stop_signals import stopping_with
 
-_Result = TypeVar("_Result")
 _log = structlog.get_logger()
 
 
-def patiently(listen: Callable[[], _Result], address: tuple[str, int]) -> _Result:
+def patiently[Result](listen: Callable[[], Result], address: tuple[str, int]) -> Result:
     """Call `listen` until its address exists and is free. This blocks the running task.
 
     Raises OSError, at the latest after the seconds in QUORUMBOOK_START_WAIT_SECONDS.
     """
     task = asyncio.current_task()
 
-    def attempt() -> _Result:
+    def attempt() -> Result:
         if task is not None and task.cancelling():  # By Ctrl-C.
             raise asyncio.CancelledError
         try:

@@ -6,7 +6,7 @@ import asyncio
 import random
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from nacl.signing import SigningKey
 
@@ -21,7 +21,6 @@ from quorumbook.cluster.runtime.local.deployment import read_key
 SILENCE_SECONDS: float = 60.0
 """Without a byte from a node: while a transaction takes long, nothing is read."""
 _TIMING: Final = ClientTiming(silence=SILENCE_SECONDS)
-_T = TypeVar("_T")
 
 
 class Source(NamedTuple):
@@ -37,10 +36,10 @@ class Source(NamedTuple):
             self.nodes, self.key, timing=timing, random=random.SystemRandom(), tls=self.authorities
         )
 
-    def ask(self, work: Callable[[Reader], Awaitable[_T]], timing: ClientTiming = _TIMING) -> _T:
+    def ask[T](self, work: Callable[[Reader], Awaitable[T]], timing: ClientTiming = _TIMING) -> T:
         """Return what `work` finds out with a reader of its own."""
 
-        async def with_reader() -> _T:
+        async def with_reader() -> T:
             reader = self.reader(timing)
             try:
                 return await work(reader)

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from nacl.signing import SigningKey
 
@@ -29,7 +29,6 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Role
 from quorumbook.node.protocol.refusals import Refusal
 
-_T = TypeVar("_T")
 OPERATOR: Final = "operator"
 _UNSERVED: Final = (
     LoginRefusedError,
@@ -99,18 +98,18 @@ def _route_of_staff(data: Path) -> Route | None:
     return Route([Address(*node) for node in access.nodes], authorities_of(data), None)
 
 
-def trade(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
+def trade[T](data: Path, work: Callable[[Client], Awaitable[T]], key: str = OPERATOR) -> T:
     """Run `work` in an open session of `key`. Raises DeploymentError with the reason."""
     return _run(data, key, work, opened=True)
 
 
-def read(data: Path, work: Callable[[Client], Awaitable[_T]], key: str = OPERATOR) -> _T:
+def read[T](data: Path, work: Callable[[Client], Awaitable[T]], key: str = OPERATOR) -> T:
     """Run `work`, which only sends queries, without opening a session."""
     return _run(data, key, work, opened=False)
 
 
-def _run(data: Path, key: str, work: Callable[[Client], Awaitable[_T]], *, opened: bool) -> _T:
-    async def run() -> _T:
+def _run[T](data: Path, key: str, work: Callable[[Client], Awaitable[T]], *, opened: bool) -> T:
+    async def run() -> T:
         nodes, signing, authorities = find_access(data, key, sends=opened)
         known = KnownNodes.of(nodes)
         known.remember_switch_in(data)

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.record_types.key_records import KeyRecord
@@ -11,7 +11,6 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.runtime.venue.clients import OPERATOR, find_access
 
-_T = TypeVar("_T")
 _SECONDS: Final = 30
 
 
@@ -20,7 +19,7 @@ def keys_at_each_node(data: Path, key: str = OPERATOR) -> list[list[KeyRecord]]:
     return ask_each_node(data, key, lambda client: client.queries.keys(linearizable=False))
 
 
-def ask_each_node(data: Path, key: str, query: Callable[[Client], Awaitable[_T]]) -> list[_T]:
+def ask_each_node[T](data: Path, key: str, query: Callable[[Client], Awaitable[T]]) -> list[T]:
     """Return the answers of a majority or more. Raises DeploymentError if fewer answer."""
     nodes, signing, authorities = find_access(data, key, sends=False)
     answers, failures = [], []

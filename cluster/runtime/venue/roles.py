@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.key_records import KeyRecord, ProtectionRecord
@@ -24,7 +24,6 @@ from quorumbook.node.domain import since
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.terms import Role
 
-_T = TypeVar("_T")
 RULES: Final = since.PROTECTION
 """The first rules with protection and the roles of readers, stoppers and creators."""
 OTHER_OPERATORS: Final = ("operator-2", "operator-3")
@@ -110,7 +109,7 @@ def _known(root: Path) -> dict[bytes, KeyRecord]:
     return {key.public_key: key for key in read(root, lambda client: client.queries.keys())}
 
 
-def agree(root: Path, send: Callable[[Client], Awaitable[_T]]) -> _T:
+def agree[T](root: Path, send: Callable[[Client], Awaitable[T]]) -> T:
     """Send a command as the operator, and as those of `up --kind real` while votes are missing."""
     deployment, known = open_deployment(root), _known(root)
     voters = [OPERATOR]

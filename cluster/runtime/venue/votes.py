@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Mapping
 from enum import IntEnum
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from blake3 import blake3
 
@@ -18,7 +18,6 @@ from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.event_results import listed_markets, winner_places
 from quorumbook.node.domain.limits import Limit
 
-_T = TypeVar("_T")
 ID_MASK: Final = (1 << 63) - 1
 _PRICES: Final = frozenset({"price", "tick", "edge", "edge_tick", "reference", "band", "move"})
 _MONEY: Final = frozenset({"minimum", "fee", "collateral", "maker_budget", "liquidity"})
@@ -39,7 +38,7 @@ def id_text(number: int) -> str:
     return f"{number:016x}"
 
 
-async def with_texts(command: Awaitable[_T], keep_texts: Callable[[], Awaitable[None]]) -> _T:
+async def with_texts[T](command: Awaitable[T], keep_texts: Callable[[], Awaitable[None]]) -> T:
     """Await a command, and keep its texts also if it is only a vote so far.
 
     The operator who joins it has only the hashes, and its sender may have left by then.

@@ -39,13 +39,13 @@ class BackupKey:
     """Whether new files are encrypted. Reading does not depend on it."""
 
     @classmethod
-    def of_secret(cls, secret: bytes, *, encrypts: bool) -> "BackupKey":
+    def of_secret(cls, secret: bytes, *, encrypts: bool) -> BackupKey:
         """Return the whole key."""
         public = bytes(_signing_key(secret).verify_key)
         return cls(public, _derived(secret, "encryption"), secret, encrypts)
 
     @classmethod
-    def new(cls, *, encrypts: bool = False) -> "BackupKey":
+    def new(cls, *, encrypts: bool = False) -> BackupKey:
         """Return a random key."""
         return cls.of_secret(os.urandom(_SIZE), encrypts=encrypts)
 
@@ -61,7 +61,7 @@ class BackupKey:
             return f"read:{self.public.hex()}{self.cipher.hex()}"
         return f"{'sign-and-encrypt' if self.encrypts else 'sign'}:{self.secret.hex()}"
 
-    def for_reading(self) -> "BackupKey":
+    def for_reading(self) -> BackupKey:
         """Return the part that verifies and decrypts, and cannot sign."""
         return BackupKey(self.public, self.cipher)
 

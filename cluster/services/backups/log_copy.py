@@ -65,7 +65,7 @@ class LogCopy:
                 self._open()
             try:
                 self._pending = self._read()
-            except (JournalReplacedError, FileNotFoundError):
+            except JournalReplacedError, FileNotFoundError:
                 if has_begun_again:
                     raise
                 has_begun_again = True  # The node recovers, or has just deleted a segment.

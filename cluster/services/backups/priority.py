@@ -8,9 +8,8 @@ import os
 from collections.abc import Callable
 from concurrent.futures import Future
 from threading import Thread
-from typing import Final, TypeVar
+from typing import Final
 
-_T = TypeVar("_T")
 _LOWEST: Final = 19
 
 
@@ -20,9 +19,9 @@ def lower_priority() -> None:
         os.setpriority(os.PRIO_PROCESS, 0, _LOWEST)
 
 
-def with_low_priority(work: Callable[[], _T]) -> _T:
+def with_low_priority[T](work: Callable[[], T]) -> T:
     """Return what `work` returns in a thread of its own: a priority cannot be raised again."""
-    result: Future[_T] = Future()
+    result: Future[T] = Future()
 
     def run() -> None:
         try:

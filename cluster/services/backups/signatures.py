@@ -27,7 +27,7 @@ class Signed(msgspec.Struct, frozen=True):
     signature: bytes
 
     @classmethod
-    def of(cls, key: BackupKey, scope: str, name: str, content: bytes) -> "Signed":
+    def of(cls, key: BackupKey, scope: str, name: str, content: bytes) -> Signed:
         """Sign a file."""
         return cls(key.public, scope, name, sign(key, scope, name, content))
 

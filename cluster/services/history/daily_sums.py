@@ -63,7 +63,7 @@ def _add(
     for place, values in sums.items():
         of_all = (ALL, *place[1:])
         before = totals.get(of_all)
-        totals[of_all] = values if before is None else [*map(add, before, values)]
+        totals[of_all] = values if before is None else [*map(add, before, values, strict=True)]
     rows = [(*place, *values) for place, values in (sums | totals).items()]
     changes = {name: f"{table}.{name} + excluded.{name}" for name in names}
     batch.upsert(table, (*key, *names), rows, key=key, changes=changes)

@@ -227,7 +227,7 @@ def _state_of(file: Path, selection: Selection, rewinds: int) -> State:
     """Return where an interrupted export of the same rows is, or the beginning."""
     try:
         state = msgspec.json.decode(file.read_bytes(), type=State)
-    except (FileNotFoundError, msgspec.MsgspecError):
+    except FileNotFoundError, msgspec.MsgspecError:
         state = None
     is_same = state is not None and selection == _until(state.selection, selection.until_ns)
     if state is not None and is_same and state.rewinds == rewinds:

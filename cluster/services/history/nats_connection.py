@@ -112,8 +112,7 @@ class NatsConnection:
             )
             raise (BrokerSetupError if is_setup else ConnectionError)(f"NATS: {reason}") from error
         finally:
-            # The client uses asyncio.wait_for, which in Python 3.11 loses a cancellation that comes
-            # together with the answer.
+            # Several of the client's methods catch a cancellation, and do not pass it on.
             task = asyncio.current_task()
             if task is not None and task.cancelling():
                 raise asyncio.CancelledError

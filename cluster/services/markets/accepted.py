@@ -98,6 +98,6 @@ def markets_file_trouble(root: Path) -> str:
         reason = refusals[record.decode()]
     except MarketsFileError as error:
         reason = str(error)
-    except (OSError, KeyError):
+    except OSError, KeyError:
         return f"{path} has edits that are not imported: run `quorumbook up --detach`"
     return f"{reason}; the file is not imported: correct it, and run `quorumbook up --detach`"

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta, tzinfo
 from decimal import Decimal
 from pathlib import Path
-from typing import Final, NamedTuple, TypeVar, cast
+from typing import Final, NamedTuple, cast
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
@@ -28,7 +28,6 @@ from quorumbook.cluster.services.markets.source import check_source, parse_sourc
 from quorumbook.config.text_files import parse_toml
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
-_T = TypeVar("_T")
 TIMES: Final = ("opens", "closes", "starts")
 FIRST_TITLES: Final = ("event_was", "market_was")
 ADDRESSES: Final = ("https://", "http://")
@@ -91,18 +90,18 @@ class Row:
             raise self.place.error(column, f"it has {len(text):,} characters; it may have {most:,}")
         return "" if column not in _TEXTS and text.casefold() in _NOTHING else text
 
-    def read(self, column: str, reader: Callable[[str], _T], default: _T) -> _T:
+    def read[T](self, column: str, reader: Callable[[str], T], default: T) -> T:
         """Return what `reader` finds in a cell, or `default` if it is empty."""
         text = self.text(column)
         try:
             return reader(text) if text else default
         except AmbiguousError as error:
             self.customs.doubt(self.place, column, f"{error}{_sold_with(error.earlier)}")
-            return cast("_T", error.earlier)
+            return cast("T", error.earlier)
         except ValueError as error:
             raise self.place.error(column, str(error)) from error
 
-    def measure(self, column: str, reader: Callable[[str, str], _T], default: _T) -> _T:
+    def measure[T](self, column: str, reader: Callable[[str, str], T], default: T) -> T:
         """Like `read`, with the unit of the column's heading."""
         unit = self.customs.units.get(column, "")
         return self.read(column, lambda text: reader(text, unit), default)

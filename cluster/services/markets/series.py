@@ -70,7 +70,7 @@ class Series:
     """With it, `above` or `ranges` are only an example until `around` has placed them."""
     ranges: tuple[PriceRange, ...] = ()
 
-    def around(self, price: Decimal) -> "Series":
+    def around(self, price: Decimal) -> Series:
         """Return the series with its ladder placed around a price."""
         assert self.ladder is not None
         bounds = self.ladder.bounds(price)

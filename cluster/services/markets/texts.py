@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import orjson
 
@@ -34,7 +34,6 @@ from quorumbook.cluster.services.markets.safeguards import rule_columns
 from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
 from quorumbook.cluster.services.markets.source import repair_text, source_in_use
 
-_T = TypeVar("_T")
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 
 
@@ -80,9 +79,9 @@ class CatalogueAccess:
         """Return titles to search in. After a restore, one may be that of a lost market."""
         return self._read(entry_titles, keys)
 
-    def _read(
-        self, read: Callable[[Transaction, list[Key]], dict[Key, _T]], keys: list[Key]
-    ) -> dict[Key, _T]:
+    def _read[T](
+        self, read: Callable[[Transaction, list[Key]], dict[Key, T]], keys: list[Key]
+    ) -> dict[Key, T]:
         if not self._address.startswith(POSTGRESQL) and not Path(self._address).exists():
             return {}
         with closing(open_database(self._address, create=False, limits=_AT_ONCE)) as database:

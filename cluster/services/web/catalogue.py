@@ -6,7 +6,7 @@ import unicodedata
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 import orjson
 import structlog
@@ -60,7 +60,6 @@ FRESH_SECONDS: Final = 600.0
 WAIT_SECONDS: Final = 1.0
 """How long after its start a reading is waited for."""
 _log = structlog.get_logger()
-_Found = TypeVar("_Found")
 _Numbers = dict[str, set[int]]
 """Of events and markets, by kind."""
 _PICTURE_NAME: Final = re.compile(r"[0-9a-f]{32}")
@@ -289,7 +288,7 @@ class Catalogue:
             event = events[number if kind is Kind.EVENT else markets[number].event]
             try:
                 self._abouts[key] = _about(entry, number, name, may_hide=is_question(event.name))
-            except (ValueError, LookupError, TypeError, AttributeError):
+            except ValueError, LookupError, TypeError, AttributeError:
                 # Several logins write the catalogue, and one bad entry must not break every list.
                 _log.warning("catalogue_entry_damaged", kind=kind.value, number=number)
                 self._abouts[key] = About(slug_of(name, number), name)
@@ -338,7 +337,7 @@ class Catalogue:
         """Return which events of a range are periods of a series. Raises DatabaseError."""
         return await self._read_for_anybody(lambda one: periods_between(one, lowest, before))
 
-    async def _read_for_anybody(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def _read_for_anybody[Found](self, work: Callable[[Transaction], Found]) -> Found:
         try:
             async with asyncio.timeout(STORE_SECONDS), self._public_turn:
                 return await self._store.read(work)

@@ -200,7 +200,7 @@ class EventIndex:
         scores: dict[int, float] = {}
         async for kinds in parts_of(list(found), 100):
             for weights in kinds:
-                worth = sum(map(mul, weights, rarity))
+                worth = sum(map(mul, weights, rarity, strict=True))
                 scores |= dict.fromkeys(
                     found[weights], sum(map(bool, weights)) + worth / (1 + worth)
                 )

@@ -53,7 +53,7 @@ def read_counter(payer: Endpoint) -> GasCounter | None:
         ]
         (started,) = (sample for sample in samples if sample.name == "process_start_time_seconds")
         (spent,) = (sample for sample in samples if sample.name.endswith("_gas_spent_eth_total"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     if not (0 <= spent.value * 10**9 <= _GWEI_MAX and 0 < started.value < 2 * time.time()):
         return None

@@ -3,13 +3,12 @@
 import asyncio
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Hashable, Sized
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from quorumbook.cluster.services.web.event_index import KEPT_SECONDS
 
 MARKETS_LISTED_EACH_TIME: Final = 1_000
 LISTS_KEPT: Final = 32
-_List = TypeVar("_List")
 
 
 class KeptLists:
@@ -22,11 +21,11 @@ class KeptLists:
         self._kept: OrderedDict[Hashable, tuple[float, Any]] = OrderedDict()
         self._making: dict[Hashable, asyncio.Future[Any]] = {}
 
-    async def get(self, key: Hashable, make: Callable[[], Awaitable[_List]]) -> _List:
+    async def get[List](self, key: Hashable, make: Callable[[], Awaitable[List]]) -> List:
         """Return the list that `key` names. Raises what `make` raises."""
         if len(self._markets) <= MARKETS_LISTED_EACH_TIME:
             return await make()
-        found: _List
+        found: List
         made_at, found = self._kept.get(key, (float("-inf"), None))
         if self._clock() - made_at < KEPT_SECONDS:
             return found

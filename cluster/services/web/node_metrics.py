@@ -124,7 +124,7 @@ def _read(node: Endpoint) -> Reading | None:
         status = msgspec.json.decode(_page(node, "/status"), type=NodeStatus)
         families = text_string_to_metric_families(_page(node, _METRICS).decode())
         samples = [sample for family in families for sample in family.samples]
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     single = {sample.name: sample.value for sample in samples}
     buckets = [(one.name, one.labels, one.value) for one in samples if "le" in one.labels]

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue import play_tables
@@ -16,7 +16,6 @@ from quorumbook.cluster.services.web.members.partners import Partner, find_partn
 ALL_UNINVITED_AN_HOUR: Final = 5_000
 """From all addresses together: one person can have many, and each account is kept permanently."""
 _PARTNERS_AT_ONCE: Final = 10
-_Found = TypeVar("_Found")
 
 
 class Play:
@@ -30,12 +29,12 @@ class Play:
         self._shares = shares
         self._of_all = TokenBucket(Rate.hourly(ALL_UNINVITED_AN_HOUR), shares.clock())
 
-    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def read[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` reads from the tables of play money."""
         await self._make_tables()
         return await self._store.read(work)
 
-    async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def write[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` returns once its changes are durable."""
         await self._make_tables()
         return await self._store.write(work)

@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import aclosing
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 import structlog
 
@@ -20,7 +20,6 @@ LOOK_SECONDS: Final = 0.25
 ANSWER_SECONDS: Final = 20.0
 FIRST_PAUSE_SECONDS: Final = 1.0
 LONGEST_PAUSE_SECONDS: Final = 60.0
-_Found = TypeVar("_Found")
 _log = structlog.get_logger()
 
 
@@ -88,8 +87,10 @@ class Sender:
         self._status.oldest_ns[self._name] = event.stamp_ns if event else 0
         return event
 
-    async def _in_store(self, work: Callable[[Transaction], _Found], *, read_only: bool) -> _Found:
-        def run() -> _Found:
+    async def _in_store[Found](
+        self, work: Callable[[Transaction], Found], *, read_only: bool
+    ) -> Found:
+        def run() -> Found:
             with self._store.transaction(read_only=read_only) as transaction:
                 return work(transaction)
 

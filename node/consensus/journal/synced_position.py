@@ -38,7 +38,7 @@ class SyncedPosition(NamedTuple):
     term: int
     vote: int
 
-    def is_before(self, other: "SyncedPosition") -> bool:
+    def is_before(self, other: SyncedPosition) -> bool:
         """Return whether a journal that ends here lacks records that end at `other`."""
         return (self.segment, self.offset) < (other.segment, other.offset)
 

@@ -36,8 +36,8 @@ class PeerTlsHandshake(TlsHandshake):
         context: ssl.SSLContext,
         seconds: float,
         peer: int | None,
-        opened: Callable[["PeerTlsHandshake"], asyncio.Protocol],
-        failed: Callable[["PeerTlsHandshake", Exception], None],
+        opened: Callable[[PeerTlsHandshake], asyncio.Protocol],
+        failed: Callable[[PeerTlsHandshake, Exception], None],
     ) -> None:
         """Dial `peer`, or listen if it is None. Then `opened` or `failed` is called once."""
         super().__init__(context, seconds, peer_name(peer) if peer is not None else "")

@@ -72,7 +72,7 @@ class PeerConnection(asyncio.Protocol):
 
     def __init__(
         self,
-        transport: "PeerTransport",
+        transport: PeerTransport,
         peer: int | None,
         plain: asyncio.WriteTransport | None = None,
     ) -> None:

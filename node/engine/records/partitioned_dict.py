@@ -7,14 +7,12 @@ million accounts.
 
 from __future__ import annotations
 
-from typing import Final, Generic, TypeVar
-
-Found = TypeVar("Found")
+from typing import Final
 
 PARTS: Final = 256
 
 
-class PartitionedDict(Generic[Found]):
+class PartitionedDict[Found]:
     """A dict in parts, by the last byte of a name."""
 
     def __init__(self) -> None:

@@ -217,7 +217,7 @@ class Queries:
         try:
             async with asyncio.timeout(self._limits.query_ms / 1_000):
                 await self._leadership.read_barrier()
-        except (BarrierLostError, TimeoutError):
+        except BarrierLostError, TimeoutError:
             connection.queries_waiting -= 1
             connection.refuse(refusals.NOT_LEADER, request=question.request)
         else:

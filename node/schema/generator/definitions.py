@@ -2,14 +2,12 @@
 
 import tomllib
 from pathlib import Path
-from typing import Any, Final, Literal, TypeVar
+from typing import Any, Final, Literal
 
 import msgspec
 
 ROOT: Final = Path(__file__).resolve().parents[3]
 SCHEMA: Final = ROOT / "node" / "schema"
-
-Value = TypeVar("Value")
 
 
 class SchemaError(Exception):
@@ -97,7 +95,7 @@ def read(path: Path) -> dict[str, Any]:
         raise SchemaError(f"{path.name}: {error}") from error
 
 
-def checked(value: object, kind: type[Value], where: str) -> Value:
+def checked[Value](value: object, kind: type[Value], where: str) -> Value:
     """Return a table as a definition. Raises SchemaError for a wrong or missing key."""
     try:
         return msgspec.convert(value, kind)

@@ -50,7 +50,7 @@ class Used(NamedTuple):
     database: float
     nodes: float
 
-    def since(self, before: "Used") -> "Used":
+    def since(self, before: Used) -> Used:
         """Return the difference."""
         return Used(*(new - old for new, old in zip(self, before, strict=True)))
 

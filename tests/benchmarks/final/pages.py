@@ -226,7 +226,7 @@ class Page(WSListener):
                 answer = await link.ask(*request, headers)
             idle.append(link)
             link = idle.popleft() if len(idle) > IDLE_CONNECTIONS else None
-        except (OSError, EOFError):
+        except OSError, EOFError:
             crowd.counts["time-outs"] += 1
             return None
         finally:

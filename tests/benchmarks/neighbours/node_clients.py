@@ -211,7 +211,7 @@ async def _for(seconds: float, work: Callable[[], Awaitable[None]], times: int =
         while time.monotonic() < until:  # A failure can swallow the cancellation.
             try:
                 await work()
-            except (ClientError, OSError):
+            except ClientError, OSError:
                 await asyncio.sleep(0.001)
 
     with suppress(TimeoutError):

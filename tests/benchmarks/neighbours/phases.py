@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from statistics import quantiles
 from tempfile import TemporaryDirectory
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 
 import uvloop
 
@@ -28,7 +28,6 @@ from tests.benchmarks.neighbours import node_clients, web_clients
 from tests.benchmarks.neighbours.target import Greedy, Samples, Target
 from tests.support.signed_exchange import SignedExchange
 
-_T = TypeVar("_T")
 GREEDY: Final = {**node_clients.GREEDY, **web_clients.GREEDY}
 HONEST: Final = {"maker": node_clients.honest_maker, "web": web_clients.honest_web_trader}
 LEAD_SECONDS: Final = 2.0
@@ -53,12 +52,12 @@ class Phase(NamedTuple):
     did: str
 
 
-def _run(
-    client: Callable[[Target, float], Awaitable[_T]], target: Target, seconds: float
-) -> tuple[_T, float]:
+def _run[T](
+    client: Callable[[Target, float], Awaitable[T]], target: Target, seconds: float
+) -> tuple[T, float]:
     """Run a client in a worker; return its result and the share of a core that it used."""
 
-    async def run() -> _T:
+    async def run() -> T:
         return await client(target, seconds)
 
     began, used = time.monotonic(), time.process_time()

@@ -26,7 +26,7 @@ class Sample(NamedTuple):
     """Of the leader."""
     event_files: frozenset[Path]
 
-    def cores_since(self, before: "Sample") -> Figures:
+    def cores_since(self, before: Sample) -> Figures:
         """Return what percentage of a core each program has used, and what none has."""
 
         def shares(new: Figures, old: Figures) -> Figures:

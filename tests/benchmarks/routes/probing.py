@@ -127,7 +127,7 @@ class Logins(NamedTuple):
     address: str
 
     @classmethod
-    async def make(cls, services: Services, wallet: Wallet) -> "Logins":
+    async def make(cls, services: Services, wallet: Wallet) -> Logins:
         """Log in to each API."""
         address, logins = bytes.fromhex(wallet.address[2:]), services.logins
         await services.owners.current()

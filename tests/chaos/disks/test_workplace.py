@@ -39,7 +39,7 @@ def _place(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 @contextmanager
 def started(
     words: list[str], cwd: Path | None = None, env: Mapping[str, str] | None = None
-) -> Iterator["subprocess.Popen[bytes]"]:
+) -> Iterator[subprocess.Popen[bytes]]:
     """Start a process that waits for its standard input, and end it."""
     pipe = subprocess.PIPE
     process = subprocess.Popen(words, stdin=pipe, stdout=pipe, cwd=cwd, env=env)
@@ -50,7 +50,7 @@ def started(
         process.communicate()
 
 
-def folder_of(process: "subprocess.Popen[bytes]") -> Path:
+def folder_of(process: subprocess.Popen[bytes]) -> Path:
     """Return the folder that a run has printed."""
     assert process.stdout is not None
     return Path(process.stdout.readline().decode().strip())

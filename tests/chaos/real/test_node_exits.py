@@ -7,7 +7,7 @@ from functools import wraps
 from pathlib import Path
 from random import Random
 from types import SimpleNamespace
-from typing import NamedTuple, ParamSpec, cast
+from typing import NamedTuple, cast
 
 import pytest
 
@@ -28,10 +28,8 @@ from quorumbook.cluster.runtime.local.status import NodeStatus
 
 pytestmark = pytest.mark.slow
 
-P = ParamSpec("P")
 
-
-def played(test: Callable[P, Coroutine[None, None, None]]) -> Callable[P, None]:
+def played[**P](test: Callable[P, Coroutine[None, None, None]]) -> Callable[P, None]:
     """Run a test in an event loop of its own."""
 
     @wraps(test)

@@ -49,7 +49,7 @@ def play(json_file: Path, *more: str) -> tuple[subprocess.CompletedProcess[str],
 
 
 @contextmanager
-def running() -> Iterator["subprocess.Popen[bytes]"]:
+def running() -> Iterator[subprocess.Popen[bytes]]:
     """Start a long run and come back once its clients trade; it is killed in the end."""
     process = subprocess.Popen(
         words("--minutes", "5"),

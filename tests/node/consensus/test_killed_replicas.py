@@ -77,7 +77,7 @@ class Processes:
             group = f"{worker}-{number}-{'x' * size}"
             try:
                 answer = await self.ask(node, ask="propose", group=group)
-            except (OSError, TimeoutError):
+            except OSError, TimeoutError:
                 answer = {}
             if "place" in answer:
                 self.acknowledged[group] = answer["place"]
@@ -93,7 +93,7 @@ class Processes:
                     try:
                         if (await self.ask(node, ask="status"))["ready"]:
                             return node
-                    except (OSError, TimeoutError):
+                    except OSError, TimeoutError:
                         pass
                 await asyncio.sleep(0.02)
 

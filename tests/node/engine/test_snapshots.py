@@ -117,7 +117,7 @@ def test_altered_snapshot_is_refused_or_has_a_different_digest() -> None:
             continue
         try:
             venue = restore(driver.genesis, other.items())
-        except (SnapshotError, NewerRulesError):
+        except SnapshotError, NewerRulesError:
             refused += 1
             continue
         assert venue.tree.digests() != same

@@ -383,7 +383,7 @@ def test_altered_vault_snapshot_is_refused_or_has_a_different_digest() -> None:
             continue
         try:
             found = restore(venue.genesis, other.items())
-        except (SnapshotError, NewerRulesError):
+        except SnapshotError, NewerRulesError:
             refused += 1
             continue
         assert found.tree.digests() != same

@@ -4,7 +4,6 @@ import asyncio
 import functools
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import asynccontextmanager
-from typing import ParamSpec
 
 import pytest
 import uvloop
@@ -40,7 +39,6 @@ from tests.support.signed_writes import (
 
 pytestmark = pytest.mark.integration
 
-_P = ParamSpec("_P")
 CONTEXT = (32 | messages.TRACE_CONTEXT << 32).to_bytes(8, "little") + b"t" * 24
 
 
@@ -223,9 +221,9 @@ async def exchange(*, switched: bool = True) -> AsyncIterator[Exchange]:
             await RawClient.close_all()
 
 
-def in_loop(test: Callable[_P, Coroutine[None, None, None]]) -> Callable[_P, None]:
+def in_loop[**P](test: Callable[P, Coroutine[None, None, None]]) -> Callable[P, None]:
     @functools.wraps(test)
-    def run(*args: _P.args, **kwargs: _P.kwargs) -> None:
+    def run(*args: P.args, **kwargs: P.kwargs) -> None:
         uvloop.run(asyncio.wait_for(test(*args, **kwargs), 60))
 
     return run

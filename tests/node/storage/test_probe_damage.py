@@ -66,7 +66,7 @@ class Prober:
         self._child = self._start()
         self.crashes = 0
 
-    def _start(self) -> "Popen[str]":
+    def _start(self) -> Popen[str]:
         command = [executable, "-c", _WORKER, str(self._path)]
         return Popen(command, stdin=PIPE, stdout=PIPE, text=True)
 

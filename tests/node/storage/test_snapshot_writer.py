@@ -68,7 +68,7 @@ def stop_writer(snapshot: Path) -> int:
 
 
 @contextmanager
-def suspended_commit(store: SnapshotStore) -> Iterator[tuple[int, "Future[None]"]]:
+def suspended_commit(store: SnapshotStore) -> Iterator[tuple[int, Future[None]]]:
     """Begin a large commit, and suspend its child during the block."""
     with ThreadPoolExecutor(1) as thread:
         commit = thread.submit(store.commit, large_changes(is_urgent=False), meta_for(2, NEW))

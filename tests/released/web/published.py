@@ -57,9 +57,7 @@ async def _reset(server: str, sent: Messages) -> None:
                 await streams.publish(one["subject"], body, headers=one["headers"])
 
 
-async def _read(
-    server: str, counts: dict[str, int], publisher: "subprocess.Popen[str]"
-) -> Messages:
+async def _read(server: str, counts: dict[str, int], publisher: subprocess.Popen[str]) -> Messages:
     import nats  # noqa: PLC0415 - optional
     from nats.js.errors import NotFoundError  # noqa: PLC0415 - optional
 

@@ -4,24 +4,23 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook import Client, ClientError
 from quorumbook.cluster.services.markets.maker.wallet import maker_address
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster
 from tests.released.kinds.member import until
 
-_T = TypeVar("_T")
 _TRADED: Final = 1
 _LOT_COST: Final = 5_000
 """The traders buy in that market, always at 0.50 and without a fee."""
 
 
-def query(cluster: Cluster, ask: Callable[[Client], Awaitable[_T]], key: str = "operator") -> _T:
+def query[T](cluster: Cluster, ask: Callable[[Client], Awaitable[T]], key: str = "operator") -> T:
     """Ask the nodes until they answer. Raises BrokenError."""
     failures = ["no answer"]
 
-    async def answer() -> _T:
+    async def answer() -> T:
         while True:
             try:
                 async with Client.local(cluster.data, key) as client:

@@ -53,7 +53,7 @@ class WebTrader:
         while time.monotonic() < deadline:
             try:
                 answer = caller.send("POST", "/v1/orders", ORDER)
-            except (OSError, HTTPException):
+            except OSError, HTTPException:
                 answer = None  # The web process restarts.
             if answer and answer.status == 200:
                 self.accepted += 1

@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from pathlib import Path
 from random import Random
-from typing import TypeVar
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
 from quorumbook.node.consensus.journal.journal import Journal
@@ -23,7 +22,6 @@ from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.membership.member_list import Address, Membership
 from tests.support.consensus.owners import FIRST_RULES_ONLY, QUIET_GUARD_OWNER, ignore
 
-Some = TypeVar("Some")
 GROUP = b"\x00group"
 
 
@@ -34,7 +32,7 @@ class NoSnapshots:
         """Report that there is no snapshot."""
         done(None)
 
-    def receive(self, size: int, blake3: bytes) -> "NoSnapshots":
+    def receive(self, size: int, blake3: bytes) -> NoSnapshots:
         """Return a receiver that discards the data."""
         del size, blake3
         return self
@@ -109,7 +107,7 @@ class GuardHarness:
         self.now += seconds
         self.guard.heartbeat()
 
-    def take_sent(self, kind: type[Some]) -> list[tuple[int, Some]]:
+    def take_sent[Some](self, kind: type[Some]) -> list[tuple[int, Some]]:
         """Return the messages of one kind sent since the last call."""
         found: list[tuple[int, Some]] = [
             (peer, message) for peer, message in self.sent if isinstance(message, kind)

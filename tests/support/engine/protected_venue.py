@@ -57,7 +57,7 @@ class ProtectedVenue(BoundVenue):
         for command in (c.EventCreate(), c.MarketCreate(1), c.MarketOpen(1)):
             self.execute(command)
 
-    def protect(self) -> "ProtectedVenue":
+    def protect(self) -> ProtectedVenue:
         """Protect the venue with a quorum of two operators."""
         assert self.agree(r.Protect(2)) == Code.OK
         return self

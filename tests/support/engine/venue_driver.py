@@ -344,7 +344,7 @@ class VenueDriver:
             found.append((order, price, Side(side), leaves))
         return found
 
-    def checkpoint(self) -> "Pages":
+    def checkpoint(self) -> Pages:
         """Take a checkpoint now and fold its changes into what earlier ones saved."""
         frozen = self.venue.freeze()
         while not frozen.step(3):
@@ -361,7 +361,7 @@ class VenueDriver:
         """Return the ledger digest as of now."""
         return self.checkpoint().ledger_digest
 
-    def restored(self) -> "VenueDriver":
+    def restored(self) -> VenueDriver:
         """Return a second driver whose venue is rebuilt from this one's snapshot."""
         pages = self.checkpoint()
         venue = restore(self.genesis, pages.values.items())
@@ -369,14 +369,14 @@ class VenueDriver:
         assert _record_counts(venue) == _record_counts(self.venue)
         return self.twin(venue, pages.values)
 
-    def replayed(self) -> "VenueDriver":
+    def replayed(self) -> VenueDriver:
         """Return a second driver whose venue has applied this one's log from genesis."""
         venue = Venue(self.genesis)
         for index, group in self.log:
             venue.apply(index, group)
         return self.twin(venue, {})
 
-    def twin(self, venue: Venue, saved: dict[bytes, bytes]) -> "VenueDriver":
+    def twin(self, venue: Venue, saved: dict[bytes, bytes]) -> VenueDriver:
         """Return a driver for another venue, with this driver's sessions."""
         twin: VenueDriver = object.__new__(VenueDriver)
         twin.genesis, twin.operator = self.genesis, self.operator

@@ -103,7 +103,7 @@ class Setting:
             order_groups_per_account=3,
         )
 
-    def start(self, bound: VenuePair | None = None) -> "Flow":
+    def start(self, bound: VenuePair | None = None) -> Flow:
         """Return the venue before the first command, with accounts 1 and 2 NET, 3 and 4 HOLD.
 
         If `bound` is given, that pair is used. Its vault holds the money, and account 1 gets the

@@ -18,7 +18,7 @@ class NatsServer(NamedTuple):
     """A running server."""
 
     address: str
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
 
 
 @contextmanager

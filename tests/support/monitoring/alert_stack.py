@@ -63,7 +63,7 @@ class AlertStack(NamedTuple):
             if answer.status != 200:  # It is still starting.
                 return []
             found: list[dict[str, Any]] = json.loads(answer.read())["data"]["result"]
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return []
         finally:
             connection.close()

@@ -143,7 +143,7 @@ def _is_accepted_as_peer(world: World, number: int) -> bool:
         try:
             # In TLS 1.3, a client learns of a refusal only after its part of the handshake.
             connection.unwrap().close()
-        except (ssl.SSLError, ConnectionError):
+        except ssl.SSLError, ConnectionError:
             return False
     return True
 

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import wraps
 from pathlib import Path
-from typing import Any, Final, ParamSpec
+from typing import Any, Final
 from urllib.parse import urlsplit
 
 from websockets.asyncio.client import connect
@@ -21,10 +21,9 @@ from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 
 WAIT_SECONDS: Final = 600.0
-_P = ParamSpec("_P")
 
 
-def step(function: Callable[_P, None]) -> Callable[_P, None]:
+def step[**P](function: Callable[P, None]) -> Callable[P, None]:
     """Print when a step of a long test begins and ends. `pytest -s` shows that at once."""
 
     def report(text: str) -> None:
@@ -32,7 +31,7 @@ def step(function: Callable[_P, None]) -> Callable[_P, None]:
         sys.stdout.flush()
 
     @wraps(function)
-    def reporting(*arguments: _P.args, **options: _P.kwargs) -> None:
+    def reporting(*arguments: P.args, **options: P.kwargs) -> None:
         start = time.monotonic()
         report("begins")
         function(*arguments, **options)

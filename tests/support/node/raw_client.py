@@ -33,7 +33,7 @@ class RawClient:
     `close_all` at the end of a test closes what it left open.
     """
 
-    _open: ClassVar[list["RawClient"]] = []
+    _open: ClassVar[list[RawClient]] = []
     tls: ClassVar[ssl.SSLContext | None] = None
     """For all connections of a test, until `close_all`."""
 
@@ -58,12 +58,12 @@ class RawClient:
             await client.close()
 
     @classmethod
-    async def connect(cls, port: int) -> "RawClient":
+    async def connect(cls, port: int) -> RawClient:
         """Connect and read the challenge."""
         streams = await asyncio.open_connection("127.0.0.1", port, ssl=cls.tls)
         return await cls(*streams).challenged()
 
-    async def challenged(self) -> "RawClient":
+    async def challenged(self) -> RawClient:
         """Read the challenge, unless the node refuses the connection."""
         kind, frame = await self.read_frame()
         if kind == messages.CHALLENGE:
@@ -73,7 +73,7 @@ class RawClient:
     @classmethod
     async def connect_trader(
         cls, port: int, key: SigningKey, session: int = 0, window: int = 1_024
-    ) -> "RawClient":
+    ) -> RawClient:
         """Connect and log in for trade."""
         client = await cls.connect(port)
         frame = await client.login(key, session=session, window=window)
@@ -82,7 +82,7 @@ class RawClient:
         return client
 
     @classmethod
-    async def connect_reader(cls, port: int, key: SigningKey) -> "RawClient":
+    async def connect_reader(cls, port: int, key: SigningKey) -> RawClient:
         """Connect and log in for feeds and queries."""
         client = await cls.connect(port)
         assert await client.login(key, purpose=READ, window=0) is not None
@@ -135,7 +135,7 @@ class RawClient:
                     head = await self.reader.readexactly(8)
                     length, kind, _ = struct.unpack("<ihh", head)
                     frame = head + await self.reader.readexactly(length - 8)
-            except (asyncio.IncompleteReadError, ConnectionError):
+            except asyncio.IncompleteReadError, ConnectionError:
                 return 0, b""
             if kind != messages.HEARTBEAT:
                 return kind, frame

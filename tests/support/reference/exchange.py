@@ -15,7 +15,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 from unittest.mock import patch
 
 from nacl.signing import SigningKey
@@ -54,7 +54,6 @@ from tests.support.reference.public_file import SERVER, local_file, with_differe
 from tests.support.reference.servers import LaunchedPostgresql, ReferenceMachine
 from tests.support.terminal import Terminal
 
-_T = TypeVar("_T")
 _KINDS: Final = {kind.name: kind for kind in (*PROGRAMS, REPORTER)}
 _WAIT_SECONDS: Final = 600
 
@@ -62,7 +61,7 @@ _WAIT_SECONDS: Final = 600
 @contextmanager
 def reference_exchange(
     folder: Path, differences: Differences | None = None, python: str | Path = sys.executable
-) -> Iterator["ReferenceExchange"]:
+) -> Iterator[ReferenceExchange]:
     """Run it in an empty folder. With another build's `python`, that build's programs run."""
     differences = differences or Differences()
     with ExitStack() as ending:
@@ -237,9 +236,9 @@ class ReferenceExchange:
                 machine.start([unit])
         self.await_ready()
 
-    def read(self, question: Callable[[Client], Awaitable[_T]]) -> _T:
+    def read[T](self, question: Callable[[Client], Awaitable[T]]) -> T:
         """Ask as the first operator, and ask again while the nodes are too busy to answer."""
-        found: list[_T] = []
+        found: list[T] = []
         self.follow(retried("the nodes", lambda: found.append(clients.read(self.data, question))))
         return found[0]
 

@@ -55,7 +55,7 @@ class ForkedProcess(Process):
         self._server, self._command = server, words[len(QUORUMBOOK) :]
         super().__init__(words, variables, log)
 
-    def _start(self) -> "subprocess.Popen[bytes] | _Fork":  # type: ignore[override]
+    def _start(self) -> subprocess.Popen[bytes] | _Fork:  # type: ignore[override]
         if self._starts or not self._server.prepare(self._command):
             return super()._start()
         self._starts.append(time.monotonic())

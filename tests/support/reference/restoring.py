@@ -81,7 +81,7 @@ def _await_backup_of_all(exchange: ReferenceExchange) -> None:
     def confirmed() -> int:
         try:
             return confirmed_point(store, replicas_of(agreement), data, person).log_index
-        except (StoreError, FileNotFoundError):  # The first backup is not complete yet.
+        except StoreError, FileNotFoundError:  # The first backup is not complete yet.
             return 0
 
     exchange.wait(lambda: "the backups" * (confirmed() < index))

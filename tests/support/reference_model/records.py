@@ -135,7 +135,7 @@ class ModelEvent:
 
     number: int
     exclusive: EventKind
-    markets: list["ModelMarket"] = field(default_factory=list)
+    markets: list[ModelMarket] = field(default_factory=list)
     has_archived: bool = False
     key: int = 0
 

@@ -11,7 +11,7 @@ import time
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from functools import cached_property
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 import pytest
@@ -32,8 +32,6 @@ from quorumbook.cluster.services.settlement.state_tree.root_payload import RootP
 from quorumbook.contracts import anvil, artefacts, deploy, toolchain
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.waiting import wait_until
-
-Answer = TypeVar("Answer")
 
 BLOCK_MS: Final = 30
 DEVCHAIN: Final = "py-evm"
@@ -158,7 +156,7 @@ class Development:
         )
         return msgspec.structs.replace(right, **changes)
 
-    def run(
+    def run[Answer](
         self,
         work: Callable[[Web3Chain], Awaitable[Answer]],
         settings: Settings | None = None,

@@ -48,7 +48,7 @@ class Provider:
         return {"jsonrpc": "2.0", "id": call["id"], **outcome}
 
     @contextmanager
-    def running(self, host: str = "127.0.0.1") -> Iterator["Provider"]:
+    def running(self, host: str = "127.0.0.1") -> Iterator[Provider]:
         """Answer on a free port of this machine."""
         provider = self
 

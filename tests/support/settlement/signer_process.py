@@ -46,7 +46,7 @@ def command(folder: Path, record: Path | None = None) -> list[str]:
 
 
 @contextmanager
-def started(folder: Path, record: Path | None = None) -> "Iterator[subprocess.Popen[str]]":
+def started(folder: Path, record: Path | None = None) -> Iterator[subprocess.Popen[str]]:
     """Start a signer and wait until it is ready. Kill it on exit."""
     with subprocess.Popen(command(folder, record), stdout=subprocess.PIPE, text=True) as running:
         try:

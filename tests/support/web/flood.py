@@ -16,7 +16,7 @@ _CHART: Final = "/v1/candles?markets=" + ",".join(map(str, range(1, 201)))
 
 
 @contextmanager
-def flood(url: str) -> Iterator["Future[Answer]"]:
+def flood(url: str) -> Iterator[Future[Answer]]:
     """Ask for different charts from many addresses of this machine; yield the first refusal."""
     refusal, ended, times = Future[Answer](), Event(), count()
 

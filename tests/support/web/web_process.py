@@ -49,7 +49,7 @@ class OtherWeb:
         (folder / "web.toml").write_text("".join(lines))
 
     @contextmanager
-    def running(self) -> Iterator["subprocess.Popen[bytes]"]:
+    def running(self) -> Iterator[subprocess.Popen[bytes]]:
         """Start the process and wait until it accepts orders."""
         command = [sys.executable, "-m", "quorumbook.cluster", "web", "run", "--json"]
         log = self.folder / "output.log"

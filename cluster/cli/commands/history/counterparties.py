@@ -47,7 +47,7 @@ def counterparties(account: str, limit: int, maker: str | None, *, data: Path) -
     return Result(map(pair_fields, pairs), pairs_table(pairs) if pairs else "no trades")
 
 
-def user_fields(user: "User") -> dict[str, object]:
+def user_fields(user: User) -> dict[str, object]:
     """Return a user for --json."""
     return {
         "account": user.account or None,
@@ -56,7 +56,7 @@ def user_fields(user: "User") -> dict[str, object]:
     }
 
 
-def pair_fields(found: "Counterparties") -> dict[str, object]:
+def pair_fields(found: Counterparties) -> dict[str, object]:
     """Return two counterparties for --json."""
     return {
         **found.pair._asdict(),
@@ -67,7 +67,7 @@ def pair_fields(found: "Counterparties") -> dict[str, object]:
     }
 
 
-def pairs_table(pairs: Sequence["Counterparties"], title: str = "") -> Table:
+def pairs_table(pairs: Sequence[Counterparties], title: str = "") -> Table:
     """Return counterparties, with the part of each one's volume that is with the other."""
     columns = ("account", "with", "volume, USDC", "of its", "of theirs", "flagged", "trades")
     rows = [

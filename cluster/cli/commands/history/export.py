@@ -130,7 +130,7 @@ def export(  # noqa: PLR0913 - each option is an argument
     selection = Selection(what, number, market, since_ns, until_ns, layout)
     record = KINDS[what]
 
-    def make_output(state: "State") -> "Output":
+    def make_output(state: State) -> Output:
         if form == "parquet":
             return ParquetOutput(target, record, state)
         return CsvOutput(target, record, state, decimal_comma=decimal_comma)
@@ -150,7 +150,7 @@ def export(  # noqa: PLR0913 - each option is an argument
         print_lines(f"{rows:,} rows in {target}")
 
 
-def _await_window(data: Path, until_ns: int, seconds: int, asked: "Selection") -> None:
+def _await_window(data: Path, until_ns: int, seconds: int, asked: Selection) -> None:
     """Raise DeploymentError unless everything before a time is recorded.
 
     Without a period, a history to which nothing can be added now is exported as it is.
@@ -188,7 +188,7 @@ def _is_stopped(data: Path) -> bool:
 
 
 def _follow(
-    start: "Position",
+    start: Position,
     target: Path,
     every: int,
     metrics: Address | None,

@@ -4,7 +4,7 @@ import time
 from collections.abc import Callable, Sequence
 from functools import partial, wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 import click
 
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from quorumbook.client.history.paging import Page
     from quorumbook.client.history.queries import History
 
-_T = TypeVar("_T")
 FOREVER_NS: Final = (1 << 63) - 1
 _USUAL_LIMIT: Final = 100
 _market = click.option("--market", type=MARKET_OR_ALL, default=0, help="Only this one; 0: all.")
@@ -40,7 +39,7 @@ _since = click.option("--since", "since_ns", type=TIME, default=0, help="From th
 _until = click.option("--until", "until_ns", type=TIME, default=FOREVER_NS, help="Before it.")
 
 
-def _ask(data: Path, question: Callable[["History"], _T]) -> _T:
+def _ask[T](data: Path, question: Callable[[History], T]) -> T:
     from quorumbook.cluster.operations.deploy.history import open_history
 
     with failures_explained(ClientError), open_history(data) as history:
@@ -77,7 +76,7 @@ def _listed(command: Callable[..., None]) -> Callable[..., None]:
     return run
 
 
-def _say_page(page: "Page[Any]", columns: Sequence[views.Column], *, as_json: bool) -> None:
+def _say_page(page: Page[Any], columns: Sequence[views.Column], *, as_json: bool) -> None:
     if as_json:
         print_json({"items": [views.as_json(one) for one in page.items], "cursor": page.cursor})
         return
@@ -230,7 +229,7 @@ def candles(
     """
     until = until_ns or time.time_ns()
 
-    def read(history: "History") -> list[Candle]:
+    def read(history: History) -> list[Candle]:
         end = min(until, history.closing_times(market).get(market, until))
         since = end - _USUAL_LIMIT * width if since_ns is None else since_ns
         return history.candles(market, width, since_ns=max(since, 0), until_ns=until)
@@ -335,7 +334,7 @@ def profit(
     print_lines(f"realized in all: {money(sum(one.profit for one in found))}")
 
 
-def _disposals(account: int, since_ns: int, until_ns: int, history: "History") -> list[Disposal]:
+def _disposals(account: int, since_ns: int, until_ns: int, history: History) -> list[Disposal]:
     with Progress() as progress:
         return history.disposals(
             account,

@@ -67,7 +67,7 @@ def revenue(
     until_ns: int,
     markets: int,
     maker: str | None,
-    files: tuple[tuple["CsvTable", Path], ...],
+    files: tuple[tuple[CsvTable, Path], ...],
     *,
     decimal_comma: bool,
     data: Path,
@@ -100,11 +100,11 @@ def revenue(
     return Result(_record(report), *_text(report))
 
 
-def _record(report: "Report") -> dict[str, object]:
+def _record(report: Report) -> dict[str, object]:
     def traded(figures: Figures) -> dict[str, object]:
         return {**figures._asdict(), "volume": figures.volume}
 
-    def of_period(period: "Period") -> dict[str, object]:
+    def of_period(period: Period) -> dict[str, object]:
         return traded(period.figures) | {
             "deposits": period.deposits,
             "withdrawals": period.withdrawals,
@@ -136,7 +136,7 @@ def _record(report: "Report") -> dict[str, object]:
     return record
 
 
-def _text(report: "Report") -> Iterator[str | Table]:
+def _text(report: Report) -> Iterator[str | Table]:
     periods = [*report.days, ("total", report.total)]
     yield Table(("day", *_COLUMNS), [(name, *_cells(day.figures)) for name, day in periods])
     flows = [

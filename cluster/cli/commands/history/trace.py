@@ -78,7 +78,7 @@ def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Acc
     )
 
 
-def _book_text(story: "OrderStory") -> Iterator[str | Table]:
+def _book_text(story: OrderStory) -> Iterator[str | Table]:
     if story.book is not None:
         outcome, bids, asks = story.book
         levels = [*(("ask", *level) for level in asks[::-1]), *(("bid", *level) for level in bids)]
@@ -89,8 +89,8 @@ def _book_text(story: "OrderStory") -> Iterator[str | Table]:
 
 
 def _find(
-    history: "History", order_id: int, fill_id: int, market: int
-) -> tuple[list["PastOrder"], list["FillRecord"]]:
+    history: History, order_id: int, fill_id: int, market: int
+) -> tuple[list[PastOrder], list[FillRecord]]:
     """Return an order with all its fills, or both orders of a fill with only that fill."""
     from quorumbook.client.history import all_items
 
@@ -106,7 +106,7 @@ def _find(
 
 
 def _trading_stages(
-    orders: list["PastOrder"], batches: dict["FillRecord", BatchCut | None]
+    orders: list[PastOrder], batches: dict[FillRecord, BatchCut | None]
 ) -> Iterator[_Stage]:
     from quorumbook.cluster.runtime.output.csv_text import decimal
     from quorumbook.cluster.runtime.output.history_codes import code_name
@@ -125,7 +125,7 @@ def _trading_stages(
             yield _Stage(order.changed_ns, "closed", f"order {order.order_id}: {reason}")
 
 
-def _batch_stages(history: "History", batches: list[BatchCut]) -> Iterator[_Stage]:
+def _batch_stages(history: History, batches: list[BatchCut]) -> Iterator[_Stage]:
     for batch in batches:
         times = {"sealed": batch.header.stamp_ns, **history.batch_times(batch)._asdict()}
         yield from (_Stage(at, name, f"batch {batch.sequence}") for name, at in times.items() if at)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 import click
 
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.backups.backup_key import BackupKey
     from quorumbook.cluster.services.backups.store import Store
 
-_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 
 store_argument: Final = click.argument("store", envvar="QUORUMBOOK_BACKUPS")
 scratch_option: Final = click.option(
@@ -36,7 +35,7 @@ web_config_option: Final = click.option(
 )
 
 
-def database_options(command: _Decorated) -> _Decorated:
+def database_options[Decorated: Callable[..., Any]](command: Decorated) -> Decorated:
     """Add the options that say which database is backed up."""
     none = click.option("--no-database", is_flag=True, help="Back up only the node.")
     return web_config_option(none(command))
@@ -70,7 +69,7 @@ class KeyChoice(NamedTuple):
     public: str = ""
     """The public key that has verified the restore of `data`, for a machine without a key."""
 
-    def key(self) -> "BackupKey | None":
+    def key(self) -> BackupKey | None:
         """Return the first key that is there. Raises DeploymentError, OSError."""
         from quorumbook.cluster.services.backups.backup_key import (
             VARIABLE,
@@ -91,7 +90,7 @@ class KeyChoice(NamedTuple):
         key = key_in(self.data)
         return BackupKey(bytes.fromhex(self.public)) if key is None and self.public else key
 
-    def open(self, address: str, *, restores: bool = False) -> tuple["Store", bool]:
+    def open(self, address: str, *, restores: bool = False) -> tuple[Store, bool]:
         """Return the backups in a folder or in S3, and whether the reader's key verifies them."""
         from quorumbook.cluster.services.backups.store import open_files
         from quorumbook.cluster.services.backups.trust import open_for_reading
@@ -102,7 +101,7 @@ class KeyChoice(NamedTuple):
         )
 
 
-def key_options(command: _Decorated) -> _Decorated:
+def key_options[Decorated: Callable[..., Any]](command: Decorated) -> Decorated:
     """Add `key` and `unverified` for a KeyChoice, and `data`."""
     key = click.option(
         "--backup-key",
@@ -116,14 +115,14 @@ def key_options(command: _Decorated) -> _Decorated:
     return key(unverified(data_option(command)))
 
 
-def open_store(address: str, key: "BackupKey | None" = None) -> "Store":
+def open_store(address: str, key: BackupKey | None = None) -> Store:
     """Return the store in a folder or at s3://BUCKET/PREFIX, to write there."""
     from quorumbook.cluster.services.backups import store
 
     return store.open_store(address, key)
 
 
-def key_to_sign(data: Path) -> "BackupKey | None":
+def key_to_sign(data: Path) -> BackupKey | None:
     """Return the key of a cluster's folder, and warn if it has none. Raises DeploymentError."""
     from quorumbook.cluster.services.backups.backup_key import FILE, key_in
 

@@ -2,16 +2,14 @@
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import click
-
-_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 
 DEFAULT_DATA: Final = Path(".quorumbook")
 
 
-def data_option(command: _Decorated) -> _Decorated:
+def data_option[Decorated: Callable[..., Any]](command: Decorated) -> Decorated:
     """Add `--data DIR`, the cluster's folder, as the argument `data`.
 
     It is read before the other options, some of which look up names in it.

@@ -29,7 +29,7 @@ partial_option: Final = click.option(
 )
 
 
-def require_current(history: "History", data: Path) -> None:
+def require_current(history: History, data: Path) -> None:
     """Wait until the history has all that the nodes have now. Raises DeploymentError.
 
     Without the nodes, or with --partial, it only warns.

@@ -37,7 +37,7 @@ def refuse_joined_server(data: Path) -> None:
         )
 
 
-def units_here(data: Path) -> "list[UnitState]":
+def units_here(data: Path) -> list[UnitState]:
     """Return all units of a joined server; none elsewhere, or for another user than root."""
     if os.geteuid() or not is_joined_server(data):
         return []
@@ -68,7 +68,7 @@ def findings_here(data: Path) -> Iterator[Finding]:
         yield from server_findings(machine, file, upkeep, read_status(machine.reported).failed)
 
 
-def _this_server() -> "tuple[Machine, ExchangeFile, list[str]]":
+def _this_server() -> tuple[Machine, ExchangeFile, list[str]]:
     from quorumbook.cluster.operations.launch.machine import Machine
     from quorumbook.cluster.operations.launch.upkeep.configuring import upkeep_units
     from quorumbook.cluster.operations.public_file.exchange_file import FILE, read_exchange

@@ -3,15 +3,18 @@
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import click
 
-_Command = TypeVar("_Command", bound=Callable[..., Any])
 _FILE: Final = click.Path(dir_okay=False, path_type=Path)
 
 
-def _option(name: str, parameter: str = "key", **settings: Any) -> Callable[[_Command], _Command]:  # noqa: ANN401 - click's own
+def _option[Command: Callable[..., Any]](
+    name: str,
+    parameter: str = "key",
+    **settings: Any,  # noqa: ANN401 - click's own
+) -> Callable[[Command], Command]:
     return click.option(name, parameter, **settings)
 
 

@@ -1,13 +1,12 @@
 """The option `--kind`."""
 
 from collections.abc import Callable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import click
 
 from quorumbook.cluster.operations.deploy.kinds import Kind
 
-_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 _MEANINGS: Final = {
     Kind.TRIAL: "`trial` has no money of value, and no protection.",
     Kind.PLAY: "`play` has play money and a trading page.",
@@ -15,7 +14,9 @@ _MEANINGS: Final = {
 }
 
 
-def kind_option(*kinds: Kind, default: Kind | None = None) -> Callable[[_Decorated], _Decorated]:
+def kind_option[Decorated: Callable[..., Any]](
+    *kinds: Kind, default: Kind | None = None
+) -> Callable[[Decorated], Decorated]:
     """Return the option with these choices."""
     return click.option(
         "--kind",

@@ -98,7 +98,7 @@ def operator_here(
     return Operator(data, person_here(safe), heard, allows_older)
 
 
-def follow(procedure: "Waits[Agreement]") -> "Agreement":
+def follow(procedure: Waits[Agreement]) -> Agreement:
     """Run a procedure to its end, and say what it waits for whenever that changes."""
     shown = ""
     with backup_failures_explained(), mistakes_listed(), closing(procedure):
@@ -114,7 +114,7 @@ def follow(procedure: "Waits[Agreement]") -> "Agreement":
             time.sleep(_PAUSE_SECONDS)
 
 
-def operators_result(agreement: "Agreement", left: Mapping[str, str] | None = None) -> Result:
+def operators_result(agreement: Agreement, left: Mapping[str, str] | None = None) -> Result:
     """Return what an operator must know at the end. Only the leader knows what is `left`."""
     from quorumbook.cluster.operations.launch.changes.plan_text import tasks_of
 

@@ -31,10 +31,10 @@ certificate_option: Final = click.option(
 def lead_here(
     file: Path,
     operator: Operator,
-    request: "Request",
+    request: Request,
     certificate: Path | None = None,
     servers_safe: Path | None = None,
-) -> "Agreement":
+) -> Agreement:
     """Lead a procedure to its end. If the exchange has only one server, this machine joins it."""
     from quorumbook.cluster.operations.launch.joining import Options
     from quorumbook.cluster.operations.launch.leading import lead

@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from quorumbook.client import Client
 from quorumbook.cluster.cli.commands.options.final_steps import is_asking
@@ -24,8 +24,6 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.markets.life.office import Office
     from quorumbook.cluster.services.markets.life.reviews import Review
 
-_T = TypeVar("_T")
-
 
 def warn(text: str) -> None:
     """Print a warning beside a command's result."""
@@ -35,34 +33,34 @@ def warn(text: str) -> None:
 @contextmanager
 def office_of(
     data: Path, client: Client, *, writes: bool = True, warns: bool = True
-) -> "Iterator[Office]":
+) -> Iterator[Office]:
     """Yield the office of the cluster in `data`, also on a machine that knows no database."""
     from quorumbook.cluster.services.markets.life.office import Office
 
     with ExitStack() as stack:
         try:
             catalogue = stack.enter_context(catalogue_of(data, writes=writes))
-        except (ConfigError, DeploymentError, OSError):
+        except ConfigError, DeploymentError, OSError:
             catalogue = None  # The office says so when a text is needed.
         yield Office(client, catalogue, cluster_id_of(data), warn if warns else lambda _: None)
 
 
-def at_office(data: Path, work: "Callable[[Office], Awaitable[_T]]", *, sends: bool = True) -> _T:
+def at_office[T](data: Path, work: Callable[[Office], Awaitable[T]], *, sends: bool = True) -> T:
     """Run `work` with the machine's own key. A failure ends the program with its reason."""
 
-    async def with_office(client: Client) -> _T:
+    async def with_office(client: Client) -> T:
         with office_of(data, client, writes=sends) as office:
             return await work(office)
 
     return (trade if sends else read)(data, with_office)
 
 
-def act(data: Path, plan: "Callable[[Office], Awaitable[Action]]", question: str = "") -> Result:
+def act(data: Path, plan: Callable[[Office], Awaitable[Action]], question: str = "") -> Result:
     """Plan an action, show it, ask `question` in a terminal, and sign it."""
     from quorumbook.cluster.services.markets.life.reviews import review
     from quorumbook.cluster.services.markets.life.signing import sign
 
-    async def prepare(office: "Office") -> "tuple[Action, Review]":
+    async def prepare(office: Office) -> tuple[Action, Review]:
         action = await plan(office)
         return action, await review(office, action)
 
@@ -88,7 +86,7 @@ def act(data: Path, plan: "Callable[[Office], Awaitable[Action]]", question: str
     return Result(record, *lines, until if signed.final_at_ns else "done")
 
 
-def review_dict(found: "Review") -> dict[str, object]:
+def review_dict(found: Review) -> dict[str, object]:
     """Return a review for programs."""
     payouts = [
         {

@@ -1,7 +1,7 @@
 """The options that describe an order, shared by all commands that accept one."""
 
 from collections.abc import Callable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import click
 
@@ -10,8 +10,6 @@ from quorumbook.cluster.cli.commands.options.timestamps import TIME
 from quorumbook.cluster.cli.commands.options.values import NUMBER_OR_ALL, PRICE, SHARES, USDC
 from quorumbook.cluster.runtime.output.console import shares
 from quorumbook.node.domain.terms import Intent, OrderFlag, SelfTrade, TimeInForce
-
-_Command = TypeVar("_Command", bound=Callable[..., None])
 
 KINDS: Final = {
     "gtc": TimeInForce.GTC,
@@ -77,7 +75,7 @@ _OPTIONS: Final = (
 )
 
 
-def order_options(function: _Command) -> _Command:
+def order_options[Command: Callable[..., None]](function: Command) -> Command:
     """Add the options that `order_of` reads."""
     for option in reversed(_OPTIONS):
         function = option(function)

@@ -37,13 +37,13 @@ def restore_of(file: Path | None, secrets: Path | None) -> int:
     return 0 if file is None else read_restore(file)
 
 
-def keep_replica_keys(folder: Path, state: "PastState") -> None:
+def keep_replica_keys(folder: Path, state: PastState) -> None:
     """Give a restored cluster's folder the list, for its new nodes and its safe."""
     keys = [one.public_key for one in state.replica_keys]
     replace(folder / FILE, encode_replica_keys(keys, state.restore))
 
 
-def verdict(state: "PastState", keys: list[bytes], index: int | None) -> list[str]:
+def verdict(state: PastState, keys: list[bytes], index: int | None) -> list[str]:
     """Return the lines that say how much of a restored state the replicas have confirmed."""
     if index is None:
         advice = f"NOT CONFIRMED: a thief on a node may have forged it. Give --replicas the {FILE}."

@@ -38,7 +38,7 @@ class Titles(NamedTuple):
         return known.get(record.number, record.name)
 
 
-def catalogue_of(data: Path, *, writes: bool = True) -> "closing[CatalogueAccess]":
+def catalogue_of(data: Path, *, writes: bool = True) -> closing[CatalogueAccess]:
     """Return the catalogue of the cluster in `data`. Most commands start faster without it."""
     from quorumbook.cluster.services.markets.texts import CatalogueAccess
     from quorumbook.cluster.services.web.installation import catalogue_address
@@ -48,7 +48,7 @@ def catalogue_of(data: Path, *, writes: bool = True) -> "closing[CatalogueAccess
 
 def read_texts(
     data: Path, events: Iterable[EventRecord], markets: Iterable[MarketRecord]
-) -> "dict[Key, Entry]":
+) -> dict[Key, Entry]:
     """Return the catalogue's entries of events and their markets; none while the database fails."""
     from quorumbook.cluster.runtime.catalogue.tables import Subjects
 
@@ -165,7 +165,7 @@ async def publish_voted_rules(data: Path, client: Client, market: int, digest: b
 
 async def _subjects_of(
     client: Client, *, event: int = 0, market: int = 0, name: str = ""
-) -> "Subjects":
+) -> Subjects:
     from quorumbook.cluster.runtime.catalogue.tables import Subjects
 
     found = await client.queries.market(market) if market else None

@@ -3,20 +3,18 @@
 from collections.abc import Callable
 from functools import wraps
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 
-_T = TypeVar("_T")
 
-
-def web_settings_option(command: Callable[..., _T]) -> Callable[..., _T]:
+def web_settings_option[T](command: Callable[..., T]) -> Callable[..., T]:
     """Add `--config FILE` to a command that has `--data`, and run it with those settings."""
 
     @wraps(command)
-    def run(*arguments: object, web_settings: Path | None, **options: Any) -> _T:  # noqa: ANN401
+    def run(*arguments: object, web_settings: Path | None, **options: Any) -> T:  # noqa: ANN401
         from quorumbook.cluster.services.web.installation import chosen_settings
 
         with failures_explained(), chosen_settings(options["data"], web_settings):

@@ -1,16 +1,14 @@
 """The options `--json` and `--wide`."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
 from quorumbook.cluster.runtime.output.console import WIDE
 
-_Decorated = TypeVar("_Decorated", bound=Callable[..., Any])
 
-
-def json_option(command: _Decorated) -> _Decorated:
+def json_option[Decorated: Callable[..., Any]](command: Decorated) -> Decorated:
     """Add `--json` as the argument `as_json`, for a command that prints while it runs."""
     option = click.option(
         "--json", "as_json", is_flag=True, help="Print one JSON value instead of text."
@@ -18,7 +16,7 @@ def json_option(command: _Decorated) -> _Decorated:
     return option(command)
 
 
-def wide_option(command: _Decorated) -> _Decorated:
+def wide_option[Decorated: Callable[..., Any]](command: Decorated) -> Decorated:
     """Add `--wide`. Without it, tables leave out the columns that do not fit."""
     option = click.option(
         "--wide",

@@ -3,13 +3,12 @@
 import sys
 from collections.abc import Callable, Sequence
 from functools import wraps
-from typing import Final, TypeVar
+from typing import Final
 
 import click
 
 from quorumbook.cluster.runtime.output.console import print_lines
 
-_Item = TypeVar("_Item")
 _USUAL_LIMIT: Final = 100
 
 
@@ -26,7 +25,7 @@ class Page:
         self.rest = ""
         """How to see the items that were left out; "" if there are none."""
 
-    def of(self, items: Sequence[_Item], number: Callable[[_Item], int]) -> Sequence[_Item]:
+    def of[Item](self, items: Sequence[Item], number: Callable[[Item], int]) -> Sequence[Item]:
         """Return this part of `items`, which are in ascending order of `number`."""
         behind = [item for item in items if number(item) > self._after] if self._after else items
         if not self._limit or len(behind) <= self._limit:

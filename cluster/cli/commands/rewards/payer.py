@@ -95,7 +95,7 @@ def run(
     if role_key and (wallet or access.vault):
         raise click.UsageError("--role-key is for play money, which has no --wallet and no --vault")
 
-    def make_payer(store: "Store", status: "PayerStatus") -> "Payer":
+    def make_payer(store: Store, status: PayerStatus) -> Payer:
         if not role_key and (wallet or access.vault or bound_vault(data)):
             (url, vault), key = access.place, read_key(wallet or wallet_file(data))
             address(vault)

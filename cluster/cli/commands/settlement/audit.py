@@ -75,14 +75,14 @@ def audit(
             log_to_output(as_json=as_json)
             every_s = _DEVELOPMENT_EVERY_S if vault.chain_id in DEVELOPMENT_CHAINS else _EVERY_S
 
-            async def follow_with(chain: "Web3Chain") -> None:
+            async def follow_with(chain: Web3Chain) -> None:
                 made = Audit(chain, recent=recent, saved=saved.pop())
                 await following.follow(made, every_s, metrics, state_file)
 
             vault.read_history(follow_with, block)
             return
 
-        async def once(chain: "Web3Chain") -> Audit:
+        async def once(chain: Web3Chain) -> Audit:
             with Progress() as show:
                 made = Audit(chain, recent=recent, show=show)
                 await made.update()
@@ -91,7 +91,7 @@ def audit(
         _result(vault.read_history(once, block), vault.version).show(as_json=as_json)
 
 
-def _saved_in(file: Path) -> "SavedAudit | None":
+def _saved_in(file: Path) -> SavedAudit | None:
     """Return what a state file has. Any other file is refused, because it would be replaced."""
     from quorumbook.cluster.services.settlement.published.audit import SavedAudit
     from quorumbook.cluster.services.settlement.settler.checked_files import read_checked
@@ -106,7 +106,7 @@ def _saved_in(file: Path) -> "SavedAudit | None":
     return saved
 
 
-def _result(done: "Audit", version: int) -> Result:
+def _result(done: Audit, version: int) -> Result:
     funds, findings = done.funds, done.findings
     assert funds is not None
     record = {

@@ -322,7 +322,7 @@ def deploy(  # noqa: PLR0913 - each option is an argument
             write_explorer_input(chain, vault.address, terms, explorer)
 
 
-def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str], list[str]]:  # noqa: ANN401 - commands do not import web3
+def _check_terms(chain: Any, terms: Terms, *, is_new: bool) -> tuple[list[str], list[str]]:  # noqa: ANN401 - commands do not import web3
     """Refuse mistakes before anything is sent. Print doubts. Return both."""
     from quorumbook.cluster.services.settlement.procedures.lasting_terms import (
         doubts,
@@ -344,10 +344,10 @@ def _check_terms(chain: Any, terms: "Terms", *, is_new: bool) -> tuple[list[str]
 
 def _check_vault(
     chain: Any,  # noqa: ANN401 - commands do not import web3
-    vault: "Deployed",
-    terms: "Terms",
+    vault: Deployed,
+    terms: Terms,
     warnings: list[str],
-) -> list["Finding"]:
+) -> list[Finding]:
     """Compare a vault that somebody else may have deployed. Add to `warnings` what is unknown."""
     from quorumbook.cluster.runtime.chain.deployment import has_plain_creation
     from quorumbook.contracts.deploy import Finding, compare
@@ -367,7 +367,7 @@ def _check_vault(
     return [*findings, Finding("constructor", found, is_plain)]
 
 
-def _checklist(vault: str, block: int, findings: list["Finding"]) -> list[str | Table]:
+def _checklist(vault: str, block: int, findings: list[Finding]) -> list[str | Table]:
     rows = [("ok" if one.holds else "WRONG", one.what, one.found) for one in findings]
     return [
         Table(("", "checked", "found"), rows, f"vault {vault}, deployed in block {block}"),

@@ -5,7 +5,7 @@ Only `claim` with an account's name or number asks the venue. All others work wi
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 import click
 
@@ -29,15 +29,13 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.settlement.procedures.exits import Redeemed
     from quorumbook.cluster.services.settlement.procedures.loading import Loader
 
-_Command = TypeVar("_Command", bound=Callable[..., Any])
 
-
-def _owner_option(command: _Command) -> _Command:
+def _owner_option[Command: Callable[..., Any]](command: Command) -> Command:
     option = click.option("--owner", help="Address of the owner. Default: the address of --wallet.")
     return option(command)
 
 
-def _proofs_option(command: _Command) -> _Command:
+def _proofs_option[Command: Callable[..., Any]](command: Command) -> Command:
     option = click.option(
         "--proofs",
         type=click.Path(file_okay=False, path_type=Path),
@@ -47,8 +45,8 @@ def _proofs_option(command: _Command) -> _Command:
 
 
 def _loader(
-    own: "VaultWallet", access: Access, proofs: Path | None, show: "Progress", block: int = 0
-) -> "Loader":
+    own: VaultWallet, access: Access, proofs: Path | None, show: Progress, block: int = 0
+) -> Loader:
     from quorumbook.cluster.services.settlement.procedures.loading import Loader
 
     folder = proofs or (access.key.parent if access.key else access.data)
@@ -202,14 +200,14 @@ def redeem(
     return Result([*map(_position_record, found)], *(text or ["there are no positions"]))
 
 
-def _position_record(position: "Redeemed") -> dict[str, object]:
+def _position_record(position: Redeemed) -> dict[str, object]:
     record = position._asdict()
     if not position.price_at:
         del record["price_at"]
     return record
 
 
-def _position_text(own: "VaultWallet", position: "Redeemed") -> str:
+def _position_text(own: VaultWallet, position: Redeemed) -> str:
     if position.open_until is None:
         state = f"{usdc(position.paid)} USDC, now cash in the vault"
     elif position.price_at:

@@ -44,7 +44,7 @@ def guardian() -> None:
 
 
 def sends_calls(
-    show: Callable[["VaultReader"], Result],
+    show: Callable[[VaultReader], Result],
 ) -> Callable[[Callable[..., list[Call]]], Callable[..., None]]:
     """Turn a function that prepares the guardian's transactions into a command.
 
@@ -74,7 +74,7 @@ def sends_calls(
     return decorated
 
 
-def _standing(vault: "VaultReader") -> Result:
+def _standing(vault: VaultReader) -> Result:
     from quorumbook.cluster.services.settlement.procedures.guardian import read_status
 
     return _shown(read_status(vault))
@@ -92,7 +92,7 @@ acting: Final = sends_calls(_standing)
     help="Length of the pause. The next one may begin seven days after this pause was due to end.",
 )
 @acting
-def pause(*, vault: "VaultReader", hours: int) -> list[Call]:
+def pause(*, vault: VaultReader, hours: int) -> list[Call]:
     """Pause deposits and payments. Batches and exits continue.
 
     Example: quorumbook settlement guardian pause --wallet guardian.key
@@ -102,7 +102,7 @@ def pause(*, vault: "VaultReader", hours: int) -> list[Call]:
 
 @guardian.command("resume")
 @acting
-def resume(*, vault: "VaultReader") -> list[Call]:
+def resume(*, vault: VaultReader) -> list[Call]:
     """End a pause early. The next one may not begin any sooner.
 
     Example: quorumbook settlement guardian resume --wallet guardian.key
@@ -120,7 +120,7 @@ def resume(*, vault: "VaultReader") -> list[Call]:
 @block_option
 @acting
 def give_back(
-    *, vault: "VaultReader", withdrawals: tuple[int, ...], after: int | None, block: int
+    *, vault: VaultReader, withdrawals: tuple[int, ...], after: int | None, block: int
 ) -> list[Call]:
     """Return WITHDRAWALS to their owners' cash in the vault, during a pause.
 
@@ -144,7 +144,7 @@ def give_back(
 
 @guardian.command("veto", short_help="veto pending keys")
 @acting
-def veto(*, vault: "VaultReader") -> list[Call]:
+def veto(*, vault: VaultReader) -> list[Call]:
     """Veto the keys that are waiting to be installed. The current keys stay.
 
     Example: quorumbook settlement guardian veto --wallet guardian.key
@@ -154,7 +154,7 @@ def veto(*, vault: "VaultReader") -> list[Call]:
 
 @guardian.command("veto-prices", short_help="veto prices after a freeze")
 @acting
-def veto_prices(*, vault: "VaultReader") -> list[Call]:
+def veto_prices(*, vault: VaultReader) -> list[Call]:
     """Veto all prices that were proposed after a freeze. Possible once for each set of keys.
 
     Version 1 of the vault makes prices final at once, so there is nothing to veto.
@@ -175,7 +175,7 @@ def veto_prices(*, vault: "VaultReader") -> list[Call]:
     help="A signature that `rotate sign` printed. Repeat it for each one.",
 )
 @acting
-def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]) -> list[Call]:
+def propose(*, vault: VaultReader, proposal: Path, signatures: tuple[str, ...]) -> list[Call]:
     """Send a PROPOSAL of new keys that nobody else can replace, not even with stolen keys.
 
     Operators write it with `settlement rotate prepare --by-guardian`, and sign it. Version 3 of the
@@ -198,7 +198,7 @@ def propose(*, vault: "VaultReader", proposal: Path, signatures: tuple[str, ...]
 @guardian.command("approve", short_help="consent to pending keys")
 @click.argument("proposal", type=click.Path(dir_okay=False, path_type=Path))
 @acting
-def approve(*, vault: "VaultReader", proposal: Path) -> list[Call]:
+def approve(*, vault: VaultReader, proposal: Path) -> list[Call]:
     """Consent to a PROPOSAL of new keys that `rotate propose` has sent to the vault.
 
     First compare its addresses with those that the operators have told you. Versions 1 and 2 of the
@@ -255,7 +255,7 @@ def printed_calls(calls: Sequence[Call]) -> Result:
     return Result(told, *text)
 
 
-def _shown(watch: "GuardianStatus") -> Result:
+def _shown(watch: GuardianStatus) -> Result:
     text: list[str | Table] = [f"guardian {watch.guardian}"]
     if watch.frozen:
         text.append("the vault is frozen permanently")
@@ -284,7 +284,7 @@ def _shown(watch: "GuardianStatus") -> Result:
     return Result(watch.as_dict(), *text, *pending_keys(watch.rotation))
 
 
-def _proposed_prices(watch: "GuardianStatus") -> Table:
+def _proposed_prices(watch: GuardianStatus) -> Table:
     rows = [(one.market, price(one.price), chain_time(one.ready_at)) for one in watch.prices]
     title = "proposed prices; if one is wrong, run `quorumbook settlement guardian veto-prices`"
     return Table(("market", "price of YES", "veto it before"), rows, title)

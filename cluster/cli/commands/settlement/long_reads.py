@@ -29,7 +29,7 @@ def rebuilding() -> Iterator[Progress]:
         ) from error
 
 
-def root_proof(vault: "VaultReader", account: str, first_block: int) -> dict[str, object]:
+def root_proof(vault: VaultReader, account: str, first_block: int) -> dict[str, object]:
     """Return the proof for an account's number or an owner's address, as JSON types."""
     from quorumbook.cluster.services.settlement.published.proving import account_proof
 

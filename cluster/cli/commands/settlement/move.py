@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.settlement.procedures.moving import MoveStatus
 
 
-def _standing(vault: "VaultReader") -> Result:
+def _standing(vault: VaultReader) -> Result:
     from quorumbook.cluster.services.settlement.procedures import moving
 
     with rebuilding() as progress:
@@ -108,7 +108,7 @@ def sign(*, file: Path, where: str) -> Result:
 @_file
 @click.option("--signature", "signatures", multiple=True, required=True)
 @_acting
-def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -> list[Call]:
+def announce(*, vault: VaultReader, file: Path, signatures: tuple[str, ...]) -> list[Call]:
     """Announce the move in FILE. The guardian sends this, with a quorum's signatures.
 
     Example: quorumbook settlement move announce move.json --signature 0x... --wallet guardian.key
@@ -122,7 +122,7 @@ def announce(*, vault: "VaultReader", file: Path, signatures: tuple[str, ...]) -
 
 @move.command("cancel")
 @_acting
-def cancel(*, vault: "VaultReader") -> list[Call]:
+def cancel(*, vault: VaultReader) -> list[Call]:
     """Take the announcement back. The guardian sends this.
 
     Example: quorumbook settlement move cancel --wallet guardian.key
@@ -141,7 +141,7 @@ def cancel(*, vault: "VaultReader") -> list[Call]:
 )
 @_acting
 def begin(
-    *, vault: "VaultReader", with_positions: bool, now: bool, last_batch: int | None
+    *, vault: VaultReader, with_positions: bool, now: bool, last_batch: int | None
 ) -> list[Call]:
     """End the vault permanently, two weeks after the announcement. The guardian sends this.
 
@@ -189,7 +189,7 @@ def status(*, access: Access) -> Result:
         return _standing(vault)
 
 
-def _next_step(found: "MoveStatus", now: int) -> str:
+def _next_step(found: MoveStatus, now: int) -> str:
     if found.frozen:
         left = found.cash + found.pending
         if left and not found.successor and contract_of(found.version).has_root:

@@ -117,8 +117,8 @@ def _next(step: str, text: str) -> Result:
 
 
 def _find_credit(
-    store: str, choice: KeyChoice, scratch: Path | None, inbox: "InboxInBlock"
-) -> "LostCredit":
+    store: str, choice: KeyChoice, scratch: Path | None, inbox: InboxInBlock
+) -> LostCredit:
     """Return the first lost credit. Raises DeploymentError if no restore can remove it."""
     from quorumbook.cluster.services.backups.lost_credit import first_lost_credit
 
@@ -146,7 +146,7 @@ def _fill_inbox(access: Access, state: VaultRecord, missing: int, least: int) ->
     return _next("wait", "The inbox is filled. Wait about 20 minutes until that is final")
 
 
-def _restore_point(lost: "LostCredit", vault: str) -> Result:
+def _restore_point(lost: LostCredit, vault: str) -> Result:
     index = lost.log_index - 1
     return Result(
         {"next": "restore", "to_index": index, "undone_since_ns": lost.stamp_ns},

@@ -88,7 +88,7 @@ def rescue(
         return _pay(vault, tree, plan, estimate, record, show, results.failure)
 
 
-def _check_vault(vault: "VaultReader", *, pays: bool) -> None:
+def _check_vault(vault: VaultReader, *, pays: bool) -> None:
     if not vault.contract.has_root:
         raise DeploymentError(
             f"a vault of version {vault.version} needs no proofs: once it is frozen, "
@@ -107,8 +107,8 @@ def _check_vault(vault: "VaultReader", *, pays: bool) -> None:
 
 
 def _write(
-    vault: "VaultReader", folder: Path, block: int, show: "Progress"
-) -> tuple["StateTree", list["Queued"], "Written"]:
+    vault: VaultReader, folder: Path, block: int, show: Progress
+) -> tuple[StateTree, list[Queued], Written]:
     from quorumbook.cluster.runtime.chain.withdrawal_queue import queued
     from quorumbook.cluster.services.settlement.procedures import proof_files
 
@@ -122,7 +122,7 @@ def _write(
         raise DeploymentError(f"{error.strerror}: {error.filename or folder}") from error
 
 
-def _signed_results(vault: "VaultReader", tree: "StateTree", show: "Progress") -> "SignedResults":
+def _signed_results(vault: VaultReader, tree: StateTree, show: Progress) -> SignedResults:
     """Read the results that wait for held markets. A wallet makes the ready ones final."""
     from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
     from quorumbook.cluster.services.settlement.procedures.loading import Loader
@@ -142,7 +142,7 @@ def _signed_results(vault: "VaultReader", tree: "StateTree", show: "Progress") -
     return results
 
 
-def _agree(own: "VaultWallet", plan: "Plan", estimate: "Cost", show: "Progress") -> None:
+def _agree(own: VaultWallet, plan: Plan, estimate: Cost, show: Progress) -> None:
     from quorumbook.contracts.deploy import address
 
     if not plan.payable:
@@ -156,12 +156,12 @@ def _agree(own: "VaultWallet", plan: "Plan", estimate: "Cost", show: "Progress")
 
 
 def _pay(
-    own: "VaultWallet",
-    tree: "StateTree",
-    plan: "Plan",
-    estimate: "Cost",
+    own: VaultWallet,
+    tree: StateTree,
+    plan: Plan,
+    estimate: Cost,
     record: dict[str, object],
-    show: "Progress",
+    show: Progress,
     unread_results: str,
 ) -> Result:
     from quorumbook.cluster.services.settlement.procedures.paying_everybody import pay
@@ -192,7 +192,7 @@ def _pay(
 
 
 def _rest(
-    vault: "VaultReader", plan: "Plan", limited: Sequence["Owed"]
+    vault: VaultReader, plan: Plan, limited: Sequence[Owed]
 ) -> tuple[dict[str, object], list[str]]:
     """Return what stays in the vault, as JSON types and for people."""
     ends_at, sums, lines = vault.call("limitEndsAt"), _sums(limited), []
@@ -209,7 +209,7 @@ def _rest(
     return {"limited": sums, **others}, lines
 
 
-def _offer(plan: "Plan", estimate: "Cost") -> str:
+def _offer(plan: Plan, estimate: Cost) -> str:
     return (
         f"paying {usdc(_sums(plan.payable)['amount'])} USDC to {len(plan.payable):,} owners takes "
         f"{estimate.transactions:,} transactions and about {estimate.gas:,} gas, which costs "
@@ -217,7 +217,7 @@ def _offer(plan: "Plan", estimate: "Cost") -> str:
     )
 
 
-def _sums(owed: Sequence["Owed"]) -> dict[str, int]:
+def _sums(owed: Sequence[Owed]) -> dict[str, int]:
     return {"accounts": len(owed), "amount": sum(one.amount for one in owed)}
 
 

@@ -262,7 +262,7 @@ def _standing(config: SettlerConfig) -> Result:
     return Result(standing._asdict(), *pending_keys(standing))
 
 
-def pending_keys(standing: "RotationStatus") -> list[str | Table]:
+def pending_keys(standing: RotationStatus) -> list[str | Table]:
     """Return the text that names the keys waiting to be installed."""
     if standing.ready_at == 0:
         return ["no new keys are waiting to be installed"]

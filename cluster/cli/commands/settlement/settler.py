@@ -212,7 +212,7 @@ def resubmit(*, file: Path) -> Result:
     Example: quorumbook settlement resubmit --config settler.toml
     """
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> int:
+    async def work(chain: Chain, exchange: VenueClient) -> int:
         from quorumbook.cluster.services.settlement.settler.any_verifier import AnyVerifier
         from quorumbook.cluster.services.settlement.settler.batch_submitter import BatchSubmitter
         from quorumbook.cluster.services.settlement.settler.settler import PollIntervals
@@ -253,7 +253,7 @@ def proof(*, account: str, block: int, access: Access) -> Result:
     from quorumbook.cluster.services.settlement.alarms import Alarm
     from quorumbook.cluster.services.settlement.ledger.history import settled_ledger
 
-    async def work(chain: "Chain") -> dict[str, object]:
+    async def work(chain: Chain) -> dict[str, object]:
         ledger = await settled_ledger(chain)
         number = int(account) if account.isdigit() else ledger.account_of(address(account))
         if not 1 <= number <= len(ledger.owners):
@@ -294,7 +294,7 @@ def reconcile(*, file: Path) -> Result:
     Example: quorumbook settlement reconcile --config settler.toml
     """
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> Result:
+    async def work(chain: Chain, exchange: VenueClient) -> Result:
         from quorumbook.cluster.services.settlement import reconciling
         from quorumbook.cluster.services.settlement.procedures.restored import unknown_batch
 

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import click
 
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
     from quorumbook.cluster.services.settlement.settler.venue_client import VenueClient
 
-_T = TypeVar("_T")
 
 config_option = click.option(
     "--config",
@@ -33,14 +32,14 @@ config_option = click.option(
 )
 
 
-def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T]]) -> _T:
+def with_chain[T](file: Path, work: Callable[[Chain, VenueClient], Awaitable[T]]) -> T:
     """Run `work` with the chain and the node from a settler's configuration."""
     from quorumbook.cluster.runtime.chain.vault_chain import ChainError
     from quorumbook.cluster.services.settlement.alarms import Alarm
     from quorumbook.cluster.services.settlement.settler import running
     from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
-    async def run() -> _T:
+    async def run() -> T:
         async with running.opened(load_settler(file)) as (chain, exchange):
             return await work(chain, exchange)
 
@@ -49,7 +48,7 @@ def with_chain(file: Path, work: Callable[["Chain", "VenueClient"], Awaitable[_T
 
 
 @contextmanager
-def opened_by_settler(file: Path) -> "Iterator[VaultWallet]":
+def opened_by_settler(file: Path) -> Iterator[VaultWallet]:
     """Open the vault with the key that pays a settler's gas. Explains failures."""
     from quorumbook.cluster.runtime.chain.vault_chain import ChainError, RefusedError
     from quorumbook.cluster.runtime.chain.vault_wallet import opened

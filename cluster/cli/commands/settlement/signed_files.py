@@ -56,7 +56,7 @@ def series_signature_options(command: Callable[..., None]) -> Callable[..., None
     return run
 
 
-def sign_file(file: Path, kind: "type[MultisigMessage]", where: str) -> str:
+def sign_file(file: Path, kind: type[MultisigMessage], where: str) -> str:
     """Return the signature of what is in `file`, with the key at `where`."""
     from quorumbook.cluster.services.settlement.procedures.multisig_message import read_message
     from quorumbook.cluster.services.settlement.signers.key_signers import private_key

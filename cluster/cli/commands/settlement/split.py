@@ -33,13 +33,13 @@ _NOT_NEEDED: Final = "not needed: with version 3 of the vault, every batch fits 
 _parts = click.argument("parts", type=click.Path(dir_okay=False, path_type=Path))
 
 
-def _root_vault(file: Path) -> "VaultSettings | None":
+def _root_vault(file: Path) -> VaultSettings | None:
     """Return a settler's vault if it stores a root, and so has no parts. The node is not asked."""
     from quorumbook.cluster.runtime.chain.vault_chain import ChainError
     from quorumbook.cluster.services.settlement.settler.running import open_chain
     from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
-    async def ask() -> "VaultSettings":
+    async def ask() -> VaultSettings:
         chain = open_chain(load_settler(file))
         try:
             return await chain.terms()
@@ -63,7 +63,7 @@ def payouts(*, file: Path) -> Result:
     Example: quorumbook settlement payouts --config settler.toml
     """
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> "tuple[Payout, ...]":
+    async def work(chain: Chain, exchange: VenueClient) -> tuple[Payout, ...]:
         from quorumbook.cluster.services.settlement.old_vaults import splitting
 
         return await splitting.payouts_of_next(chain, exchange)
@@ -112,7 +112,7 @@ def prepare(*, parts: Path, gas: int, file: Path) -> Result:
     """
     from quorumbook.cluster.services.settlement.old_vaults.splitting import Split
 
-    async def work(chain: "Chain", exchange: "VenueClient") -> Split:
+    async def work(chain: Chain, exchange: VenueClient) -> Split:
         from quorumbook.cluster.services.settlement.old_vaults import splitting
 
         return await splitting.prepare(chain, exchange, gas)

@@ -177,7 +177,7 @@ def _read_calls(file: Path) -> tuple[bytes, ...]:
         ) from error
 
 
-def _deposit_text(deposits: Sequence["Deposit"], after: int, lost: int) -> list[str | Table]:
+def _deposit_text(deposits: Sequence[Deposit], after: int, lost: int) -> list[str | Table]:
     if not deposits:
         return [f"no deposits since batch {after}"]
     rows = [

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 
@@ -20,8 +20,6 @@ from quorumbook.contracts.addresses import AddressError, parse_address
 if TYPE_CHECKING:
     from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
     from quorumbook.cluster.runtime.chain.vault_wallet import VaultWallet
-
-_Command = TypeVar("_Command", bound=Callable[..., Any])
 
 
 class Access(NamedTuple):
@@ -51,7 +49,7 @@ class Access(NamedTuple):
         return rpc, vault
 
     @contextmanager
-    def open_reader(self) -> Iterator["VaultReader"]:
+    def open_reader(self) -> Iterator[VaultReader]:
         """Open the vault for reading, without a key. A failure ends the program with its reason."""
         with _explained():
             from quorumbook.cluster.runtime.chain.vault_reader import open_vault
@@ -60,7 +58,7 @@ class Access(NamedTuple):
                 yield vault
 
     @contextmanager
-    def opened(self, *, as_guardian: bool = False) -> Iterator["VaultWallet"]:
+    def opened(self, *, as_guardian: bool = False) -> Iterator[VaultWallet]:
         """Open the vault with the key that signs. A failure ends the program with its reason.
 
         On a development chain, no key is needed, also `as_guardian`.
@@ -74,7 +72,7 @@ class Access(NamedTuple):
                 yield own
 
 
-def key_option(command: _Command) -> _Command:
+def key_option[Command: Callable[..., Any]](command: Command) -> Command:
     """Add `--wallet FILE`, the wallet key that signs."""
     option = wallet_option(
         help="File with the key that signs and pays the gas, or with its recovery words. On a "
@@ -83,7 +81,7 @@ def key_option(command: _Command) -> _Command:
     return option(command)
 
 
-def signer_option(command: _Command) -> _Command:
+def signer_option[Command: Callable[..., Any]](command: Command) -> Command:
     """Add `--signer-key file:PATH`, the key for signing by hand; the command gets it as `where`."""
     option = signer_key_option(
         required=True,
@@ -99,7 +97,7 @@ def joined_urls(
     return " ".join(urls) or None
 
 
-def rpc_option(command: _Command) -> _Command:
+def rpc_option[Command: Callable[..., Any]](command: Command) -> Command:
     """Add `--rpc URL`, a chain node."""
     option = click.option(
         "--rpc",
@@ -112,7 +110,7 @@ def rpc_option(command: _Command) -> _Command:
     return option(command)
 
 
-def block_option(command: _Command) -> _Command:
+def block_option[Command: Callable[..., Any]](command: Command) -> Command:
     """Add `--block N`, the first block to search for the vault's history."""
     option = click.option(
         "--block", type=click.IntRange(0), default=0, help="Block in which the vault was deployed."

@@ -47,7 +47,7 @@ def prepare(urls: str, agreement: Agreement) -> Rotation:
     return Rotation(found.number, found.deadline)
 
 
-def message_of(agreement: Agreement, chosen: Rotation) -> "Proposal":
+def message_of(agreement: Agreement, chosen: Rotation) -> Proposal:
     """Return what the signers sign. Each server builds it from the approved agreement."""
     from quorumbook.cluster.services.settlement.procedures.rotation import Proposal
     from quorumbook.contracts.deploy import ascending
@@ -57,7 +57,7 @@ def message_of(agreement: Agreement, chosen: Rotation) -> "Proposal":
     return Proposal(*place, chosen.number, vault.threshold, signers, chosen.deadline)
 
 
-def check(machine: Machine, providers: Sequence[str], message: "Proposal") -> None:
+def check(machine: Machine, providers: Sequence[str], message: Proposal) -> None:
     """Refuse a rotation that the vault does not need now. It could be kept for a later attack.
 
     Without `providers`, those of the server's settler are asked. Raises DeploymentError.
@@ -82,7 +82,7 @@ def check(machine: Machine, providers: Sequence[str], message: "Proposal") -> No
         )
 
 
-def announce(machine: Machine, message: "Proposal") -> None:
+def announce(machine: Machine, message: Proposal) -> None:
     """Tell a server's settler to raise no alarm for a rotation. Raises DeploymentError, OSError."""
     from quorumbook.cluster.services.settlement.procedures import rotation
 

@@ -37,7 +37,7 @@ def served_certificate(machine: Machine, file: ExchangeFile) -> x509.Certificate
             context.wrap_socket(plain, server_hostname=name) as connection,
         ):
             return x509.load_der_x509_certificate(connection.getpeercert(binary_form=True) or b"")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 
@@ -64,7 +64,7 @@ def load_new_certificate(machine: Machine, file: ExchangeFile) -> bool:
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(path, password=b"")
         given = x509.load_pem_x509_certificate(path.read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise DeploymentError(
             f"{path} must have a certificate, its chain and its key, without a passphrase. The "
             "proxy will not start again until it has"

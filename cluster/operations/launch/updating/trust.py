@@ -80,7 +80,7 @@ class NewTrust:
             authority = load_pem_x509_certificate(self.proposal.authorities)
             for content in (secrets.peer_certificate, secrets.client_certificate):
                 load_pem_x509_certificate(content).verify_directly_issued_by(authority)
-        except (ValueError, TypeError, InvalidSignature):
+        except ValueError, TypeError, InvalidSignature:
             raise FixedTextError("the letter lacks certificates of the new authority") from None
         if len(secrets.cluster_key) != CLUSTER_KEY_SIZE:
             raise FixedTextError("the letter lacks the nodes' new shared key")

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 import msgspec
 
@@ -37,7 +37,6 @@ from quorumbook.cluster.services.backups.files import MissingFileError
 from quorumbook.cluster.services.backups.store import open_files
 from quorumbook.config.outgoing.blocking import fetch_internal
 
-_Page = TypeVar("_Page")
 _STATUS_SECONDS: Final = 5.0
 _DOWNLOAD_SECONDS: Final = 30.0
 _SEARCH_SECONDS: Final = 120.0
@@ -123,14 +122,14 @@ def database_statuses(file: ExchangeFile) -> dict[str, DatabaseStatus]:
     return _pages_of(file, file.hosts.databases, DATABASE, DatabaseStatus)
 
 
-def _pages_of(
-    file: ExchangeFile, hosts: Iterable[str], name: str, kind: type[_Page]
-) -> dict[str, _Page]:
-    def ask(host: str) -> tuple[str, _Page | None]:
+def _pages_of[Page](
+    file: ExchangeFile, hosts: Iterable[str], name: str, kind: type[Page]
+) -> dict[str, Page]:
+    def ask(host: str) -> tuple[str, Page | None]:
         try:
             content = download(file, host, name, _STATUS_SECONDS)
             return host, msgspec.json.decode(content, type=kind)
-        except (OSError, ValueError, RecursionError, msgspec.DecodeError):
+        except OSError, ValueError, RecursionError, msgspec.DecodeError:
             return host, None
 
     with ThreadPoolExecutor() as pool:

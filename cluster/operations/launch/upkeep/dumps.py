@@ -86,7 +86,7 @@ def load_folder(machine: Machine) -> Path:
     return machine.progress / "history-load"
 
 
-def own_dumps(machine: Machine) -> "Dumps":
+def own_dumps(machine: Machine) -> Dumps:
     """Return the dumps that a machine writes. Raises DeploymentError, OSError."""
     variables, key = machine.variables("backup.env"), read_kept(machine).dump_key
     if not key or backup_key.VARIABLE not in variables:
@@ -103,7 +103,7 @@ def dump_database(machine: Machine) -> str:
     return address
 
 
-def dump_of(address: str) -> Generator[bytes, None, None]:
+def dump_of(address: str) -> Generator[bytes]:
     """Yield a dump of all that the address's role can read. Raises DeploymentError, DatabaseError.
 
     A history that is being loaded is refused, because its dump would replace a whole one.
@@ -266,7 +266,7 @@ class Dumps:
             for part in self._files.parts(name):
                 hasher.update(part)
                 target.write(part)
-        except (DamagedFileError, MissingFileError):
+        except DamagedFileError, MissingFileError:
             return False
         return hasher.digest() == digest
 

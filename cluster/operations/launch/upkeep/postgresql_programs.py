@@ -66,7 +66,7 @@ class Programs:
     @contextmanager
     def _running(
         self, words: tuple[str | Path, ...], output: int
-    ) -> Iterator[tuple["subprocess.Popen[bytes]", IO[bytes]]]:
+    ) -> Iterator[tuple[subprocess.Popen[bytes], IO[bytes]]]:
         package = f"apt install postgresql-client-{self._version}"
         with NamedTemporaryFile() as messages:
             try:

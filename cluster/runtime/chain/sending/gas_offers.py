@@ -53,7 +53,7 @@ def outbidding(usual: Attempt, last: Attempt | None, terms: Terms) -> Attempt:
     An offer at the limit of fees or of the ETH is repeated, because nodes may have dropped it.
     """
     for offer in (last.offer.raised(), last.offer) if last else ():
-        attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer)))
+        attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer, strict=True)))
         can_pay = attempt.cost + attempt.transaction.value <= terms.balance
         if offer.fee <= terms.fee_max and can_pay:
             return attempt
@@ -83,7 +83,7 @@ def repriced(last: Attempt, terms: Terms, base_fee: int, gas: int, least_gas: in
     if base_fee <= last.offer.fee and least_gas <= last.gas:
         return last
     usual, _ = usual_offer(base_fee, 0, terms.fee_max)
-    offer = GasPrice(*map(max, usual, last.offer.raised()))
+    offer = GasPrice(*map(max, usual, last.offer.raised(), strict=True))
     offer = offer._replace(fee=min(offer.fee, max(base_fee, terms.fee_max)))
     attempt = last._replace(gas=gas, least_gas=least_gas, offer=offer)
     with suppress(ChainError):

@@ -30,7 +30,7 @@ class Command(NamedTuple):
     body: bytes
 
     @classmethod
-    def of(cls, write: Callable[[CommandFrames], None]) -> "Command":
+    def of(cls, write: Callable[[CommandFrames], None]) -> Command:
         """Return the command that `write` puts into a frame."""
         frames = CommandFrames(1)
         write(frames)
@@ -38,7 +38,7 @@ class Command(NamedTuple):
         return cls(number_in(frame[commands.FRAME_TYPE :][:2]), frame[commands.COMMAND_BODY :])
 
     @classmethod
-    def voted(cls, vote: VoteRecord) -> "Command":
+    def voted(cls, vote: VoteRecord) -> Command:
         """Return the command of a vote."""
         return cls(vote.command, vote.body[: vote.length])
 

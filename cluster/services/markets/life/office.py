@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.history.database import Transaction
@@ -13,7 +13,6 @@ from quorumbook.cluster.runtime.venue.roles import is_staff, protection_of
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain import since
 
-_T = TypeVar("_T")
 CATALOGUE_FAILURES: Final = (ClientError, DeploymentError, OSError)
 _AT_ONCE: Final = 128
 
@@ -43,7 +42,7 @@ class Office:
         self.warn: Final = warn
         self._catalogue = catalogue
 
-    def with_warnings(self, warn: Callable[[str], None]) -> "Office":
+    def with_warnings(self, warn: Callable[[str], None]) -> Office:
         """Return the same access for one piece of work, whose warnings go to `warn`."""
         return Office(self.client, self._catalogue, self.cluster_id, warn)
 
@@ -97,9 +96,9 @@ class Office:
         await asyncio.to_thread(write)
 
 
-async def ask_each(ask: Callable[[int], Awaitable[_T | None]], numbers: Sequence[int]) -> list[_T]:
+async def ask_each[T](ask: Callable[[int], Awaitable[T | None]], numbers: Sequence[int]) -> list[T]:
     """Return the answers to one query about many numbers, of which several are sent at once."""
-    found: list[_T | None] = []
+    found: list[T | None] = []
     for start in range(0, len(numbers), _AT_ONCE):
         found += await asyncio.gather(*map(ask, numbers[start : start + _AT_ONCE]))
     return [answer for answer in found if answer is not None]

@@ -36,7 +36,7 @@ class Curve(NamedTuple):
     """In lots."""
 
     @property
-    def other(self) -> "Curve":
+    def other(self) -> Curve:
         """The curve of the opposite outcome."""
         return Curve(-self.logit, self.depth)
 

@@ -124,7 +124,7 @@ class Memory:
 
 def _is_same(known: Basis | None, wanted: Basis) -> bool:
     # Another order of a file's rows can change the last digits.
-    return known is not None and all(map(math.isclose, known, wanted))
+    return known is not None and all(map(math.isclose, known, wanted, strict=True))
 
 
 def _read(file: Path) -> _Content:

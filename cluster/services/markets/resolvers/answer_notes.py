@@ -43,7 +43,7 @@ def _lifetime(headers: Mapping[str, str]) -> int:
     try:
         sent, expires = (parsedate_to_datetime(headers[one]) for one in ("date", "expires"))
         return int((expires - sent).total_seconds())
-    except (KeyError, OverflowError, TypeError, ValueError):  # An invalid date means "expired".
+    except KeyError, OverflowError, TypeError, ValueError:  # An invalid date means "expired".
         return 0
 
 

@@ -9,7 +9,7 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from decimal import Decimal
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 from urllib.parse import urlsplit
 
 from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
@@ -40,7 +40,6 @@ _DECIMALS: Final = "0x313ce567"
 _DECIMALS_MAX: Final = 77
 _WORD: Final = 32
 _KEPT: Final = 4_096
-_T = TypeVar("_T")
 
 
 class _Block(NamedTuple):
@@ -102,7 +101,7 @@ class ChainlinkReader:
         """
         return await self._ask_any(feed, lambda node: _outage(node, feed), BrokenSourceError)
 
-    async def _read(self, node: "_Node", feed: Chainlink, at: int) -> Reading | str:
+    async def _read(self, node: _Node, feed: Chainlink, at: int) -> Reading | str:
         known = self._known.get((feed, at))
         # Only a reorganisation changes the past. This check needs no state of old blocks.
         if known is not None and (await node.block(known[0].number)).hash == known[0].hash:
@@ -118,12 +117,12 @@ class ChainlinkReader:
         self._known[feed, at] = later, found
         return found
 
-    async def _ask_any(
+    async def _ask_any[T](
         self,
         feed: Chainlink,
-        work: Callable[["_Node"], Awaitable[_T]],
+        work: Callable[[_Node], Awaitable[T]],
         without_node: type[NoAccessError | BrokenSourceError],
-    ) -> _T:
+    ) -> T:
         """Return what the first node of the feed's chain finds that works."""
         failures: list[tuple[_Node, NodeError]] = []
         for node in await self._nodes_of(feed.chain):
@@ -139,7 +138,7 @@ class ChainlinkReader:
         text = "; ".join(f"the node at {node.host} {error}" for node, error in failures)
         raise BrokenSourceError(text) if is_broken else NoAccessError(text)
 
-    async def _nodes_of(self, chain: int) -> list["_Node"]:
+    async def _nodes_of(self, chain: int) -> list[_Node]:
         """Return the nodes to try. Those that must agree are one."""
 
         async def ask(node: _Node) -> None:

@@ -282,5 +282,5 @@ def _times(fields: list[object]) -> Iterator[date]:
             elif _DAY.match(field):
                 time = datetime.fromisoformat(field)
                 yield time.astimezone(UTC) if time.tzinfo else time.replace(tzinfo=UTC)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             continue

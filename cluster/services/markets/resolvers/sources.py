@@ -194,13 +194,13 @@ class Sources:
             return await self._json.read(source, at_ns)
 
     @cached_property
-    def _chainlink(self) -> "ChainlinkReader":
+    def _chainlink(self) -> ChainlinkReader:
         from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
 
         return ChainlinkReader(self._chains)
 
     @cached_property
-    def _json(self) -> "JsonReader":
+    def _json(self) -> JsonReader:
         from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
 
         return JsonReader()

@@ -101,7 +101,7 @@ class Trials:
                 self._past[feed, at_ns] = True
             except UnresolvableError as error:
                 self._past[feed, at_ns] = error
-            except (NotYetError, SourceFailedError, TimeoutError):
+            except NotYetError, SourceFailedError, TimeoutError:
                 self._past[feed, at_ns] = False
         if isinstance(found := self._past[feed, at_ns], UnresolvableError):
             raise found.with_traceback(None)

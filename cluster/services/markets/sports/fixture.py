@@ -45,7 +45,7 @@ class LineFacts(NamedTuple):
     doubt: str = ""
     """Why no line can be paid. Then the other fields say nothing."""
 
-    def swapped(self) -> "LineFacts":
+    def swapped(self) -> LineFacts:
         """Return the same facts for the teams in the other order."""
         return self._replace(score=self.score[::-1], maps=tuple(map(other_side, self.maps)))
 
@@ -101,7 +101,7 @@ class Fixture(NamedTuple):
         """Whether it is finished at 0:0 without a winner, as some unplayed matches are shown."""
         return self.status is Status.FINISHED and self.score == (0, 0) and self.result in {"", DRAW}
 
-    def swapped(self) -> "Fixture":
+    def swapped(self) -> Fixture:
         """Return the same match with its teams in the other order."""
         return self._replace(
             teams=self.teams[::-1],

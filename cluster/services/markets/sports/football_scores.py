@@ -25,11 +25,11 @@ class Score(NamedTuple):
         """HOME, DRAW or AWAY."""
         return DRAW if self.home == self.away else HOME if self.home > self.away else AWAY
 
-    def less(self, part: "Score") -> "Score":
+    def less(self, part: Score) -> Score:
         """Return the score without a part of the match."""
         return Score(self.home - part.home, self.away - part.away)
 
-    def exceeds(self, other: "Score") -> bool:
+    def exceeds(self, other: Score) -> bool:
         """Return whether a team has more here, so that this cannot be a part of `other`."""
         return self.home > other.home or self.away > other.away
 

@@ -48,7 +48,7 @@ class LineOdds(NamedTuple):
     """Whether that side is NO."""
     fault: str = ""
 
-    def swapped(self) -> "LineOdds":
+    def swapped(self) -> LineOdds:
         """Return the same odds for the teams in the other order."""
         if self.line.kind is LineKind.TOTAL:
             return self

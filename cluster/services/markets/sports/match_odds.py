@@ -69,7 +69,7 @@ class MatchOdds(NamedTuple):
     """Of a market in Polymarket's format."""
     lines: tuple[LineOdds, ...] = ()
 
-    def swapped(self) -> "MatchOdds":
+    def swapped(self) -> MatchOdds:
         """Return the same odds with the teams in the other order."""
         lines = tuple(line.swapped() for line in self.lines)
         return self._replace(names=self.names[::-1], chances=self.chances[::-1], lines=lines)
@@ -193,8 +193,14 @@ def pair(
     found = []
     for fixture, teams in matches:
         near = (one for one in sides if _is_near(fixture, one.prices))
-        partly = [one for one in near if any(map(fits, teams, one.names))]
-        found.append((fixture, partly, [one for one in partly if all(map(fits, teams, one.names))]))
+        partly = [one for one in near if any(map(fits, teams, one.names, strict=True))]
+        found.append(
+            (
+                fixture,
+                partly,
+                [one for one in partly if all(map(fits, teams, one.names, strict=True))],
+            )
+        )
     uses = Counter(one.place for *_, fitting in found for one in fitting)
     return [_without_league(one[0], odds) or _pairing(*one, uses) for one in found]
 

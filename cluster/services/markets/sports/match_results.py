@@ -208,7 +208,7 @@ class MatchResults:
                     line = line.swapped()
                 listed = await second.as_listed(match, fixture)
                 await second.confirm(listed, line, is_past_deadline=is_late)
-        except (ContradictionError, NotYetError):
+        except ContradictionError, NotYetError:
             if now_ns < match.deadline_ns + self._tables[match.table].agree_within_ns:
                 raise
             return without_result(match, "the two sources do not agree")

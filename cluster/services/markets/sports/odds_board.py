@@ -58,7 +58,7 @@ class _Course:
     """When the last answer was asked for that had usable chances, and was not an old copy."""
     updated_ns: int = 0
     """The latest time that the source has given them."""
-    lines: dict[Line, "_Course"] = field(default_factory=dict)
+    lines: dict[Line, _Course] = field(default_factory=dict)
     """The same for each line that the source has priced."""
 
     def take(self, chances: tuple[float, ...], updated_ns: int, asked_ns: int) -> None:

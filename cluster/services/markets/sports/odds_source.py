@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.services.markets import cells
@@ -30,7 +30,6 @@ SIDE_KEYS: Final = {
     LineKind.MAP: ("home_odds", "away_odds"),
 }
 """The pointers to the odds of YES and NO, in the part for each kind of line."""
-_Value = TypeVar("_Value")
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,9 +144,9 @@ def _leagues(table: Mapping[str, object], url: str) -> dict[str, str]:
     return {name: str(one) for name, one in given.items()}
 
 
-def _read(
-    table: Mapping[str, object], key: str, read: Callable[[str], _Value], default: _Value
-) -> _Value:
+def _read[Value](
+    table: Mapping[str, object], key: str, read: Callable[[str], Value], default: Value
+) -> Value:
     try:
         return read(str(table[key])) if key in table else default
     except ValueError as error:

@@ -58,7 +58,7 @@ class Provider:
     """Pointers to the home and the away score. The first pair that a match has counts."""
     statuses: Mapping[str, Status]
     """By the provider's words, in lower case."""
-    second: "Provider | None" = None
+    second: Provider | None = None
     """Another provider, which must have the same result."""
     names: Mapping[str, str] = field(default_factory=dict)
     """Of a second provider: the first one's name for each team that it calls otherwise."""
@@ -86,7 +86,7 @@ class Provider:
         keys = (word, *(f"{word[:end]}*" for end in range(len(word), 0, -1)))
         return next((self.statuses[key] for key in keys if key in self.statuses), None)
 
-    def without_draws(self) -> "Provider":
+    def without_draws(self) -> Provider:
         """Return the provider for a sport in which a level score is no result."""
         return replace(self, has_draws=False, second=self.second and self.second.without_draws())
 
@@ -248,7 +248,7 @@ def _time_format(form: str) -> str:
     example = datetime(2027, 3, 24, 18, 30, tzinfo=UTC)
     with suppress(ValueError, re.error):
         text = f"{example:{form}}"
-        has_year = f"{example:%y}" in text  # Without one, Python 3.13 warns in `strptime`.
+        has_year = f"{example:%y}" in text  # Without one, `strptime` warns.
         if not form or (has_year and datetime.strptime(text, form).replace(tzinfo=UTC) == example):
             return form
     raise ValueError('`time_format` has the date and the time of day, as in "%d/%m/%Y %H:%M"')

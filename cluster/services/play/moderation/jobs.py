@@ -105,7 +105,7 @@ async def _run(job: Job, actions: Mapping[str, Action]) -> tuple[State, str]:
         if job.request.reason != _DATABASE_FAILS:
             _log.warning("request_waits", id=job.request.id, reason=str(error))
         return "waiting", _DATABASE_FAILS
-    except (ClientError, OtherGranterError):
+    except ClientError, OtherGranterError:
         raise
     except Exception:  # noqa: BLE001 - one bad row must not keep everybody from their grants
         _log.exception("request_failed", id=job.request.id, action=job.request.action)

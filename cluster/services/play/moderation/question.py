@@ -48,7 +48,7 @@ class Question(NamedTuple):
         """Return the title of the event or of a market."""
         return self.entry_of(record).get("title") or record.name
 
-    def parts(self) -> list["Question"]:
+    def parts(self) -> list[Question]:
         """Return what gets a result by itself."""
         if has_parts(self.event):
             return [self._replace(markets=[one]) for one in self.markets]

@@ -1,7 +1,7 @@
 """The relayer's two requests, which the claimer answers at the port of its metrics."""
 
 from collections.abc import Callable, Iterable
-from typing import Final, TypeVar
+from typing import Final
 from wsgiref.types import StartResponse, WSGIApplication, WSGIEnvironment
 
 import msgspec
@@ -16,7 +16,6 @@ from quorumbook.cluster.services.settlement.claimer.relayer import NotReadyError
 
 _BYTES_MAX: Final = 2_000
 _JSON: Final = "application/json"
-_Request = TypeVar("_Request")
 
 
 def relay_pages(relayer: Relayer) -> dict[str, WSGIApplication]:
@@ -27,7 +26,7 @@ def relay_pages(relayer: Relayer) -> dict[str, WSGIApplication]:
     }
 
 
-def _page(kind: type[_Request], work: Callable[[_Request], object]) -> WSGIApplication:
+def _page[Request](kind: type[Request], work: Callable[[Request], object]) -> WSGIApplication:
     def respond(request: WSGIEnvironment) -> tuple[str, object]:
         length = request.get("CONTENT_LENGTH", "")
         # No page of another site can make a browser send this type.

@@ -228,7 +228,7 @@ class Relayer:
             return Obstacle("relay_refused", reason)
         except GasTooExpensiveError:
             return _TOO_COSTLY
-        except (BudgetUsedError, InsufficientGasFundsError):
+        except BudgetUsedError, InsufficientGasFundsError:
             self.status.relays_left = 0
             return _NO_GAS
         earlier = self._sender.hashes - set(sent.values())

@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from quorumbook.cluster.runtime.chain.payload import (
     Amounts,
@@ -11,8 +10,6 @@ from quorumbook.cluster.runtime.chain.payload import (
     Payout,
     PoolMoved,
 )
-
-_Row = TypeVar("_Row")
 
 
 class NotInBatchError(Exception):
@@ -56,7 +53,7 @@ def _check_withdrawals_come_last(parts: Iterable[Payload]) -> None:
         withdrawn |= {account for account, _ in part.withdrawals}
 
 
-def _without(what: str, rows: Iterable[_Row], done: Iterable[Iterable[_Row]]) -> tuple[_Row, ...]:
+def _without[Row](what: str, rows: Iterable[Row], done: Iterable[Iterable[Row]]) -> tuple[Row, ...]:
     """Return the rows of a section that no part has, in their order."""
     left = dict.fromkeys(rows)
     for section in done:

@@ -112,7 +112,7 @@ def return_withdrawal(own: VaultWallet, number: int) -> None:
     """Put a cancelled withdrawal back into its owner's cash, unless somebody else was faster."""
     try:
         own.transact("returnWithdrawal", number)
-    except (RefusedError, DeploymentRefusedError):  # before it was sent, or in its block
+    except RefusedError, DeploymentRefusedError:  # before it was sent, or in its block
         ((_, amount, *_),) = own.call_each("withdrawals", [number])
         if amount or own.call("frozenAt") != 0:  # A frozen vault may have paid it.
             raise

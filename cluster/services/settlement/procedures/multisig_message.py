@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -89,10 +89,7 @@ class MessageSeries(MultisigMessage, frozen=True, forbid_unknown_fields=True):
         ]
 
 
-AnyMessage = TypeVar("AnyMessage", bound=MultisigMessage)
-
-
-def read_message(file: Path, kind: type[AnyMessage]) -> AnyMessage:
+def read_message[AnyMessage: MultisigMessage](file: Path, kind: type[AnyMessage]) -> AnyMessage:
     """Return the message in a file. Raises MessageFileError if it is not of that kind."""
     try:
         return msgspec.json.decode(read_text(file), type=kind)
@@ -109,13 +106,13 @@ def write_message(file: Path, message: MultisigMessage) -> None:
     file.write_bytes(msgspec.json.format(msgspec.json.encode(message)) + b"\n")
 
 
-def in_force(web3: "Web3", vault: "ChecksumAddress", keys: Iterable[bytes]) -> set[bytes]:
+def in_force(web3: Web3, vault: ChecksumAddress, keys: Iterable[bytes]) -> set[bytes]:
     """Return which of these keys sign for the vault now."""
     (key_set,) = call_vault(web3, vault, "keySet")
     return {one for one in keys if call_vault(web3, vault, "keySetOf", one) == (key_set,)}
 
 
-def quorum(web3: "Web3", vault: "ChecksumAddress", signed: Mapping[bytes, bytes]) -> bytes:
+def quorum(web3: Web3, vault: ChecksumAddress, signed: Mapping[bytes, bytes]) -> bytes:
     """Return as many signatures as the vault requires, in its format. Raises MessageFileError."""
     (threshold,) = call_vault(web3, vault, "threshold")
     enough = sorted(in_force(web3, vault, signed))[:threshold]

@@ -72,7 +72,7 @@ class Audit:
 
     def __init__(
         self,
-        chain: "Web3Chain",
+        chain: Web3Chain,
         *,
         recent: bool = False,
         show: Show = show_nothing,
@@ -163,7 +163,7 @@ class Audit:
                 self._uncovered = Finding(NOT_COVERED, funds.sequence, str(error))
         self.funds = funds
 
-    async def _start(self, funds: "Funds") -> None:
+    async def _start(self, funds: Funds) -> None:
         # A frozen vault's totals no longer show whether a whole state has created money.
         is_recent = self._recent and not funds.frozen
         saved = self._saved
@@ -260,7 +260,7 @@ class Audit:
     def _fail(self, kind: str, batch: PublishedBatch, reason: object) -> None:
         self._failed.setdefault(kind, (Finding(kind, batch.sequence, str(reason)), batch.digest))
 
-    async def _verify_cover(self, funds: "Funds") -> None:
+    async def _verify_cover(self, funds: Funds) -> None:
         """Raise _NotCoveredError unless the vault's USDC matches what it owes."""
         if funds.held < funds.owed:
             raise _NotCoveredError(

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.cluster.runtime.chain.vault_chain import Batch, Chain, ChainError, Header
 from quorumbook.cluster.services.settlement.ledger.history import BATCHES_AT_ONCE, settled_batches
@@ -11,7 +11,6 @@ from quorumbook.cluster.services.settlement.state_tree.root_payload import RootP
 
 Show = Callable[[str], None]
 """Takes the current step of long work."""
-_T = TypeVar("_T")
 _BAR: Final = 20
 _PAUSES_S: Final = (1, 4, 15)
 
@@ -28,7 +27,7 @@ class PublishedBatch(NamedTuple):
     digest: bytes
 
     @classmethod
-    def of(cls, batch: Batch) -> "PublishedBatch":
+    def of(cls, batch: Batch) -> PublishedBatch:
         """Decode the payload. The vault has settled it, so it is well-formed."""
         return cls(batch.header, read(batch.payload), batch.digest)
 
@@ -43,7 +42,7 @@ class PublishedBatch(NamedTuple):
         undo = self.payload.undo
         return undo.resumes if undo and any(undo.resumes) else self.digest
 
-    def follows(self, before: "PublishedBatch") -> bool:
+    def follows(self, before: PublishedBatch) -> bool:
         """Return whether this batch is next. An undo names the last batch that it has replaced."""
         return self.payload.undo is not None or self.header.previous == before.continued_as
 
@@ -57,7 +56,7 @@ def progress_bar(work: str, done: int, total: int) -> str:
     return f"[{'#' * (_BAR * done // total):.<{_BAR}}] {work}: {done:,} of {total:,}"
 
 
-async def patiently(read: Callable[[], Awaitable[_T]], show: Show) -> _T:
+async def patiently[T](read: Callable[[], Awaitable[T]], show: Show) -> T:
     """Repeat a read after pauses, so that a node's short outage does not end a long rebuild."""
     for pause_s in _PAUSES_S:
         try:

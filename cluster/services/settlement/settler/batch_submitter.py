@@ -163,7 +163,7 @@ class BatchSubmitter:
             return False
         return (sequence + turn) % len(terms.signers) == self._rank(terms)
 
-    async def _try(self, ready: "Ready") -> bytes | None:
+    async def _try(self, ready: Ready) -> bytes | None:
         """Send a batch as `send` does, and store the reason if that fails."""
         try:
             transaction = await self.send(ready)
@@ -201,7 +201,7 @@ class BatchSubmitter:
         batch = await self._exchange.batch(sequence)
         return sequence if batch and len(batch.signatures) >= self._threshold else 0
 
-    async def ready(self) -> "Ready | None":
+    async def ready(self) -> Ready | None:
         """Return the next batch that the vault lacks, if enough replicas have signed it.
 
         Raises OutvotedAlarm if enough have signed something else.
@@ -240,7 +240,7 @@ class BatchSubmitter:
         state = await self._exchange.state() if has_advanced else None
         self._queued = sequence if state is not None and sequence <= state.sequence else 0
 
-    async def send(self, ready: "Ready") -> bytes | None:
+    async def send(self, ready: Ready) -> bytes | None:
         """Send a batch, in any time slot; return the transaction's hash, or None if it is too late.
 
         Raises VaultRefusesAlarm, ChainError.

@@ -1,7 +1,7 @@
 """Files with one record and its checksum."""
 
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 from blake3 import blake3
@@ -9,7 +9,6 @@ from blake3 import blake3
 from quorumbook.cluster.runtime.local.secret_files import replace
 
 _CHECKSUM_SIZE: Final = 32
-_Record = TypeVar("_Record", bound=msgspec.Struct)
 
 
 def write_checked(file: Path, record: msgspec.Struct) -> None:
@@ -18,13 +17,13 @@ def write_checked(file: Path, record: msgspec.Struct) -> None:
     replace(file, blake3(content).digest() + content)
 
 
-def read_checked(file: Path, kind: type[_Record]) -> _Record | None:
+def read_checked[Record: msgspec.Struct](file: Path, kind: type[Record]) -> Record | None:
     """Return a file's record; None if the file is missing, damaged or unreadable."""
     try:
         whole = file.read_bytes()
         checksum, content = whole[:_CHECKSUM_SIZE], whole[_CHECKSUM_SIZE:]
         if blake3(content).digest() == checksum:
             return msgspec.msgpack.decode(content, type=kind)
-    except (OSError, msgspec.DecodeError):
+    except OSError, msgspec.DecodeError:
         pass
     return None

@@ -49,7 +49,7 @@ class RemoteSigner:
         self.address = address
 
     @classmethod
-    async def connect(cls, socket: Path) -> "RemoteSigner":
+    async def connect(cls, socket: Path) -> RemoteSigner:
         """Return the signer at a socket. Raises SignerError."""
         greeting, _ = await _exchange(socket, None)
         return cls(socket, greeting.address)

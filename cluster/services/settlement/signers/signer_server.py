@@ -83,7 +83,7 @@ class SignerServer:
             while line := await reader.readline():
                 writer.write(msgspec.json.encode(self.answer(line)) + b"\n")
                 await writer.drain()
-        except (OSError, ValueError):  # disconnected, or a line without an end
+        except OSError, ValueError:  # disconnected, or a line without an end
             log.warning("client_lost")
         finally:
             writer.close()

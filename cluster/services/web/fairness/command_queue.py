@@ -8,7 +8,7 @@ import asyncio
 import time
 from collections import OrderedDict, deque
 from collections.abc import Awaitable, Callable, Hashable, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.client import NotConnectedError
 from quorumbook.cluster.services.web.fairness.processor import Activity
@@ -28,8 +28,6 @@ WAIT_SECONDS: Final = 10.0
 """A command that has waited longer is stale, and is refused."""
 PART_SIZE: Final = 200
 """A longer list of commands is sent in parts, and other owners go in between."""
-_Item = TypeVar("_Item")
-_Reply = TypeVar("_Reply")
 _Waiting = deque[tuple[int, bool, asyncio.Future[None]]]
 
 
@@ -97,16 +95,16 @@ class CommandQueue:
         while owner in self._in_flight and self._answered < sent and time.monotonic() < deadline:  # noqa: ASYNC110 - an event would cost every reply
             await asyncio.sleep(0.002)
 
-    async def send_in_parts(
+    async def send_in_parts[Item, Reply](
         self,
         owner: Hashable,
-        items: Sequence[_Item],
-        send: Callable[[Sequence[_Item]], Awaitable[list[_Reply]]],
+        items: Sequence[Item],
+        send: Callable[[Sequence[Item]], Awaitable[list[Reply]]],
         *,
         is_cancel: bool = False,
-    ) -> list[_Reply]:
+    ) -> list[Reply]:
         """Return the replies to one command for each item. Raises what `enter` and `send` raise."""
-        replies: list[_Reply] = []
+        replies: list[Reply] = []
         for begin in range(0, len(items), PART_SIZE):
             some = items[begin : begin + PART_SIZE]
             await self.enter(owner, len(some), is_cancel=is_cancel)

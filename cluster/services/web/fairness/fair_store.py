@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from time import monotonic_ns
-from typing import Final, TypeVar
+from typing import Final
 from weakref import WeakValueDictionary
 
 from quorumbook.client.history.database import Database, Transaction
@@ -19,10 +19,9 @@ from quorumbook.cluster.services.web.fairness.waits import Stage, note_wait
 
 THREADS_OF_OWNER: Final = 2
 THREADS_OF_ADDRESS: Final = 1
-_Found = TypeVar("_Found")
 
 
-def _charged(work: Callable[[Transaction], _Found]) -> Callable[[Transaction], _Found]:
+def _charged[Found](work: Callable[[Transaction], Found]) -> Callable[[Transaction], Found]:
     meter = Meter.running
     return work if meter is None else charged(work, meter.processor)
 
@@ -35,12 +34,12 @@ class FairStore(Store):
         super().__init__(database)
         self._turns: WeakValueDictionary[Share, asyncio.Semaphore] = WeakValueDictionary()
 
-    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def read[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` reads. Raises DatabaseError."""
         async with self._turn(0.0):
             return await super().read(_charged(work))
 
-    async def write(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def write[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` returns once its changes are durable. Raises DatabaseError."""
         async with self._turn(ANONYMOUS_WRITE_SECONDS):
             return await super().write(_charged(work))

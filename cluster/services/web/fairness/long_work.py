@@ -3,14 +3,12 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from time import thread_time
-from typing import Final, TypeVar
+from typing import Final
 
 from quorumbook.cluster.services.web.fairness.metering import Meter
 
 STEP_SECONDS: Final = 0.001
 AT_ONCE: Final = 16
-_Item = TypeVar("_Item")
-_Result = TypeVar("_Result")
 
 
 async def end_long_step() -> None:
@@ -28,7 +26,7 @@ async def next_turn() -> None:
         await meter.processor.turn(next_turn)
 
 
-async def parts_of(items: Sequence[_Item], size: int) -> AsyncIterator[Sequence[_Item]]:
+async def parts_of[Item](items: Sequence[Item], size: int) -> AsyncIterator[Sequence[Item]]:
     """Yield `size` items at a time, with a `next_turn` between two parts."""
     for begin in range(0, len(items), size):
         if begin:
@@ -36,18 +34,18 @@ async def parts_of(items: Sequence[_Item], size: int) -> AsyncIterator[Sequence[
         yield items[begin : begin + size]
 
 
-async def map_in_parts(
-    work: Callable[[_Item], _Result], items: Sequence[_Item], size: int = 100
-) -> list[_Result]:
+async def map_in_parts[Item, Result](
+    work: Callable[[Item], Result], items: Sequence[Item], size: int = 100
+) -> list[Result]:
     """Return `work` of each item."""
     return [work(one) async for some in parts_of(items, size) for one in some]
 
 
-async def gather_in_parts(
-    work: Callable[[_Item], Awaitable[_Result]], items: Sequence[_Item], size: int = AT_ONCE
-) -> list[_Result]:
+async def gather_in_parts[Item, Result](
+    work: Callable[[Item], Awaitable[Result]], items: Sequence[Item], size: int = AT_ONCE
+) -> list[Result]:
     """Return `work` of each item. The items of one part wait for their queries at the same time."""
-    found: list[_Result] = []
+    found: list[Result] = []
     async for some in parts_of(items, size):
         found += await asyncio.gather(*map(work, some)) if len(some) > 1 else [await work(some[0])]
     return found

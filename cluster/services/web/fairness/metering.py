@@ -12,7 +12,7 @@ from collections.abc import Callable, Coroutine, Generator, Hashable
 from contextlib import suppress
 from math import inf
 from time import monotonic, monotonic_ns, thread_time
-from typing import Any, ClassVar, Final, ParamSpec, TypeVar
+from typing import Any, ClassVar, Final
 
 from quorumbook.client.history.database import DatabaseUnavailableError
 from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
@@ -43,8 +43,6 @@ _OUTAGE_SECONDS_MAX: Final = 0.3
 """Of a wait for a database that is down or locked, which is not the client's fault."""
 _RAN_TOO_LONG: Final = "57014"
 """PostgreSQL's code for a statement that has worked until its time limit."""
-_Arguments = ParamSpec("_Arguments")
-_Result = TypeVar("_Result")
 
 
 class Meter:
@@ -62,7 +60,7 @@ class Meter:
         "weight",
     )
 
-    running: ClassVar["Meter | None"] = None
+    running: ClassVar[Meter | None] = None
     """The meter of the step that is running now."""
 
     def __init__(self, share: Share, processor: ProcessorShare | None = None) -> None:
@@ -81,7 +79,7 @@ class Meter:
         self.is_open = True
         """Set it to False at the end. Tasks that outlive a request then cost its client nothing."""
 
-    def run(self, work: Coroutine[Any, Any, _Result]) -> Coroutine[Any, Any, _Result]:
+    def run[Result](self, work: Coroutine[Any, Any, Result]) -> Coroutine[Any, Any, Result]:
         """Return a coroutine that does `work`, and charges its processor time."""
         return _Metered(self, work)
 
@@ -101,12 +99,12 @@ class Meter:
             await self.processor.turn(Meter)
 
 
-class _Metered(Coroutine[Any, Any, _Result]):
+class _Metered[Result](Coroutine[Any, Any, Result]):
     """A coroutine that passes each step on to another one, and measures it."""
 
     __slots__ = ("_meter", "_work")
 
-    def __init__(self, meter: Meter, work: Coroutine[Any, Any, _Result]) -> None:
+    def __init__(self, meter: Meter, work: Coroutine[Any, Any, Result]) -> None:
         self._meter = meter
         self._work = work
 
@@ -137,10 +135,10 @@ class _Metered(Coroutine[Any, Any, _Result]):
     def close(self) -> None:
         self._work.close()
 
-    def __await__(self) -> Generator[Any, Any, _Result]:
+    def __await__(self) -> Generator[Any, Any, Result]:
         return self
 
-    def __iter__(self) -> "_Metered[_Result]":
+    def __iter__(self) -> _Metered[Result]:
         return self
 
 
@@ -156,16 +154,16 @@ def metered_task(
     return asyncio.Task(work, loop=loop, **options)
 
 
-def charged(
-    work: Callable[_Arguments, _Result], processor: ProcessorShare, *, with_waits: bool = False
-) -> Callable[_Arguments, _Result]:
+def charged[**Arguments, Result](
+    work: Callable[Arguments, Result], processor: ProcessorShare, *, with_waits: bool = False
+) -> Callable[Arguments, Result]:
     """Return `work` for another thread. It is charged even if its request has ended by then.
 
     `with_waits` also counts a long wait, during which a query keeps the database busy.
     """
     loop = asyncio.get_running_loop()
 
-    def run(*arguments: _Arguments.args, **options: _Arguments.kwargs) -> _Result:
+    def run(*arguments: Arguments.args, **options: Arguments.kwargs) -> Result:
         began, used, wait_max = monotonic(), thread_time(), inf if with_waits else 0.0
         try:
             return work(*arguments, **options)
@@ -182,6 +180,6 @@ def charged(
     return run
 
 
-def shared_task(work: Coroutine[Any, Any, _Result]) -> asyncio.Task[_Result]:
+def shared_task[Result](work: Coroutine[Any, Any, Result]) -> asyncio.Task[Result]:
     """Start work that serves all clients, and is not charged to the one that needs it first."""
     return asyncio.Task(work, loop=asyncio.get_running_loop())

@@ -79,7 +79,7 @@ class Share:
         "processor",
     )
 
-    def __init__(self, shares: "Shares", name: Hashable, rates: dict[Quota, Rate]) -> None:
+    def __init__(self, shares: Shares, name: Hashable, rates: dict[Quota, Rate]) -> None:
         """Start with full quotas."""
         self._shares = shares
         self._rates = rates

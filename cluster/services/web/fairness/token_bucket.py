@@ -10,11 +10,11 @@ class Rate(NamedTuple):
     burst: float
 
     @classmethod
-    def hourly(cls, count: float) -> "Rate":
+    def hourly(cls, count: float) -> Rate:
         """Return the rate of `count` an hour, which may all be used at once."""
         return cls(count / 3_600, count)
 
-    def times(self, factor: float) -> "Rate":
+    def times(self, factor: float) -> Rate:
         """Return the rate for so many users together."""
         return Rate(self.a_second * factor, self.burst * factor)
 

@@ -1,7 +1,7 @@
 """Decodes JSON that a client has sent."""
 
 from itertools import accumulate
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -11,17 +11,16 @@ CONTAINERS_MAX: Final = 4_096
 """Arrays and objects in one document. The largest real request has 500."""
 _STEPS: Final = {ord("["): 1, ord("{"): 1, ord("]"): -1, ord("}"): -1}
 _NEITHER_BRACKET_NOR_QUOTE: Final = bytes(one for one in range(256) if one not in b'[]{}"')
-_Value = TypeVar("_Value")
 
 
-class JsonDecoder(Generic[_Value]):
+class JsonDecoder[Value]:
     """A decoder that raises only msgspec.DecodeError, whatever the input is."""
 
-    def __init__(self, kind: type[_Value]) -> None:
+    def __init__(self, kind: type[Value]) -> None:
         """Decode values of this type."""
         self._decoder = msgspec.json.Decoder(kind)
 
-    def decode(self, content: bytes | str) -> _Value:
+    def decode(self, content: bytes | str) -> Value:
         """Return the value. Raises msgspec.DecodeError, or its subclass ValidationError."""
         try:
             raw = content.encode() if isinstance(content, str) else content

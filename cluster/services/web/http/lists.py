@@ -1,7 +1,7 @@
 """Lists in pages: a cursor names the last item that was seen."""
 
 from collections.abc import Callable, Sequence
-from typing import Annotated, Final, Generic, TypeVar
+from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
@@ -11,8 +11,6 @@ LIMIT_MAX: Final = 500
 EVENTS_AT_ONCE: Final = 3
 """Shown in one step of a request. Each can have many markets."""
 Search = Annotated[str, Meta(max_length=500)]
-_Item = TypeVar("_Item")
-_View = TypeVar("_View")
 
 
 class PageQuery(msgspec.Struct, frozen=True):
@@ -22,19 +20,19 @@ class PageQuery(msgspec.Struct, frozen=True):
     limit: Annotated[int, Meta(ge=1, le=LIMIT_MAX)] = LIMIT_DEFAULT
 
 
-class Page(msgspec.Struct, Generic[_View], frozen=True):
+class Page[View](msgspec.Struct, frozen=True):
     """A part of a list. `next_cursor` asks for the next one, and is null at the end."""
 
-    data: list[_View]
+    data: list[View]
     next_cursor: str | None = None
 
 
-def paginate(
-    items: Sequence[_Item],
+def paginate[Item, View](
+    items: Sequence[Item],
     query: PageQuery,
-    number: Callable[[_Item], int],
-    view: Callable[[_Item], _View],
-) -> Page[_View]:
+    number: Callable[[Item], int],
+    view: Callable[[Item], View],
+) -> Page[View]:
     """Return a page of items whose numbers fall."""
     cursor = query.cursor
     wanted = items if cursor is None else [one for one in items if number(one) < cursor]

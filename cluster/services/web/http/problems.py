@@ -61,11 +61,11 @@ class Problem(Exception):  # noqa: N818 - the word of the standard (RFC 9457)
         self.log_index = log_index
         self.retry_after_ms = retry_after_ms
 
-    def copy(self) -> "Problem":
+    def copy(self) -> Problem:
         """Return the same answer without a traceback or a cause."""
         return Problem(self.http_status, **msgspec.structs.asdict(self.answer()))
 
-    def answer(self) -> "ProblemAnswer":
+    def answer(self) -> ProblemAnswer:
         """Return the body of the answer."""
         return ProblemAnswer(
             self.status, self.code, self.message, self.field, self.log_index, self.retry_after_ms

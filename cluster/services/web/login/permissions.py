@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import structlog
 
@@ -46,7 +46,6 @@ _FIRST_COPY_SECONDS: Final = 60.0
 """For reading all logins at the start. Later, such a wait would delay revocations."""
 _COPY_SECONDS: Final = 5.0
 _RECENT_SECONDS: Final = 0.2
-_Found = TypeVar("_Found")
 _log = structlog.get_logger()
 
 
@@ -294,7 +293,7 @@ class Permissions:
             return self._copy.with_ends(table, rows)
         return rows
 
-    async def _in_copy(self, work: Callable[[], _Found]) -> _Found | None:
+    async def _in_copy[Found](self, work: Callable[[], Found]) -> Found | None:
         """Return what `work` returns; None if the copy fails, because the database may do."""
         try:
             async with asyncio.timeout(_COPY_SECONDS):

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Final, Generic, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Row, Transaction
 
@@ -55,12 +55,8 @@ class Login(NamedTuple):
     ended_at: int
 
 
-_Name = TypeVar("_Name", str, int)
-Permission = TypeVar("Permission", ApiKey, Login)
-
-
 @dataclass(frozen=True, slots=True)
-class Table(Generic[Permission]):
+class Table[Permission: (ApiKey, Login)]:
     """A table whose first column is a random name, and whose last one is the time of its end."""
 
     name: str
@@ -123,7 +119,7 @@ class Table(Generic[Permission]):
         return f"substr({self.columns[0]}, 1, 2)"
 
 
-def batches(names: Sequence[_Name]) -> Iterator[tuple[str, Sequence[_Name]]]:
+def batches[Name: (str, int)](names: Sequence[Name]) -> Iterator[tuple[str, Sequence[Name]]]:
     """Yield as many names as fit into a statement, after the places for them."""
     for begin in range(0, len(names), _NAMES_MAX):
         some = names[begin : begin + _NAMES_MAX]

@@ -141,7 +141,7 @@ def _is_by_key(address: bytes, digest: bytes, signature: bytes) -> bool:
         try:
             if signer(digest, signature[:64] + bytes([last])) == address:
                 return True
-        except (SignatureError, ValueError):
+        except SignatureError, ValueError:
             pass  # A contract decides itself what its signatures are.
     return False
 

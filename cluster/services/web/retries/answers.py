@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -23,11 +23,9 @@ _UNKNOWN: Final = b'"status":"unknown"'
 _REFUSED: Final = b'"status":"refused"'
 """In the answer to a batch. Quotes within JSON strings are escaped, so no text contains these."""
 _encode: Final = msgspec.json.Encoder().encode
-_Key = TypeVar("_Key")
-_Value = TypeVar("_Value")
 
 
-class _Recent(Generic[_Key, _Value]):
+class _Recent[Key, Value]:
     """Values that stay for at least WINDOW_SECONDS.
 
     Keys and values are strings, numbers and plain tuples where possible. The garbage collector
@@ -37,14 +35,14 @@ class _Recent(Generic[_Key, _Value]):
     def __init__(self, kept: int, clock: Callable[[], float]) -> None:
         self._kept = kept
         self._clock = clock
-        self._values: dict[_Key, _Value] = {}
-        self._keys: deque[_Key] = deque()
+        self._values: dict[Key, Value] = {}
+        self._keys: deque[Key] = deque()
         self._times: deque[float] = deque()
         self._sizes: deque[int] = deque()
         self._bytes = 0
         self.get: Final = self._values.get
 
-    def add(self, key: _Key, value: _Value, size: int = 0) -> None:
+    def add(self, key: Key, value: Value, size: int = 0) -> None:
         """Keep a value under a new key."""
         now, times = self._clock(), self._times
         self._values[key] = value

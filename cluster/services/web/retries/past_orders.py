@@ -56,7 +56,7 @@ class PastOrder(msgspec.Struct, gc=False):
     declined: ParlayDeclined | None = None
 
     @classmethod
-    def of_open_order(cls, one: OrderRecord, log_index: int) -> "PastOrder":
+    def of_open_order(cls, one: OrderRecord, log_index: int) -> PastOrder:
         """Return an open order whose events are gone, and with them the prices of its fills."""
         terms = (one.market, one.lots, one.intent, one.price)
         return cls(one.order_id, log_index, 0, *terms, filled=one.lots - one.leaves)
@@ -160,9 +160,9 @@ class PastOrders:
         if order is not None and order.order_id == event.order_id:
             order.log_index, order.delay_ns, order.delay_end = event.header.log_index, 0, event
 
-    def add_earlier(self, earlier: "PastOrders") -> None:
+    def add_earlier(self, earlier: PastOrders) -> None:
         """Take the orders that arrived before these."""
-        self._orders = earlier._orders | self._orders  # noqa: SLF001 - of the same class
+        self._orders = earlier._orders | self._orders
         answers, self._early_answers = self._early_answers, []
         self.add(answers)
 

@@ -123,7 +123,7 @@ class RecentOrders:
         self._is_loaded = True
         self._plan_sweep()
 
-    def _loaded(self, task: "asyncio.Task[None]") -> None:
+    def _loaded(self, task: asyncio.Task[None]) -> None:
         self._loading = None
         if not task.cancelled():
             task.exception()  # Seen, even if nobody waits any more.

@@ -79,7 +79,7 @@ class Valuer:
         self._agent_prices = agent_prices
 
     @classmethod
-    async def of(cls, services: Services, account: int, *, has_budget: bool) -> "Valuer":
+    async def of(cls, services: Services, account: int, *, has_budget: bool) -> Valuer:
         """Return the one for an account, read with or without a key that has a budget."""
         of_agent = await is_agent(services, account, has_budget=has_budget)
         return cls(services, account, KeptPrices() if of_agent else None)

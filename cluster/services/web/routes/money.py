@@ -60,7 +60,7 @@ class Transaction(msgspec.Struct, frozen=True):
     what: str
 
     @classmethod
-    def of(cls, call: ChainCall, what: str) -> "Transaction":
+    def of(cls, call: ChainCall, what: str) -> Transaction:
         """Return a call as the API writes it."""
         return cls("0x" + call.to.hex(), "0x" + call.data.hex(), what)
 

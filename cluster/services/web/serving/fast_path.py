@@ -66,7 +66,7 @@ class FastPath:
         self._written_headers: Headers | None = None
         self._header_lines = b""
 
-    def take(self, method: bytes, target: bytes, headers: dict[bytes, bytes]) -> "FastCycle | None":
+    def take(self, method: bytes, target: bytes, headers: dict[bytes, bytes]) -> FastCycle | None:
         """Return what answers a request; None if it takes the ordinary path."""
         if not _UNUSUAL.isdisjoint(headers):
             return None

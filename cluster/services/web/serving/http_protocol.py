@@ -81,7 +81,7 @@ class WebProtocol(HttpToolsProtocol):
     """One connection. Set `sockets` before the server starts."""
 
     sockets: ClassVar[Sockets]
-    _lingering: ClassVar[set["WebProtocol"]] = set()
+    _lingering: ClassVar[set[WebProtocol]] = set()
     """Refused connections. They do not count toward the limit."""
     _deadline: asyncio.TimerHandle | None = None
     _unread: asyncio.TimerHandle | None = None

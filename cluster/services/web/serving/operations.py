@@ -11,7 +11,7 @@ import inspect
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from enum import Enum, auto
-from typing import TYPE_CHECKING, Any, Final, TypeVar, get_type_hints
+from typing import TYPE_CHECKING, Any, Final, get_type_hints
 
 from quorumbook.cluster.services.web.fairness.shares import Quota
 from quorumbook.cluster.services.web.fairness.unsent_orders import Unsent
@@ -36,14 +36,12 @@ __all__ = [
     "require_wallet",
 ]
 
-_Handler = TypeVar("_Handler", bound=Callable[..., Awaitable[Any]])
-
 
 @dataclass(slots=True)
 class Call:
     """One request, as an operation sees it."""
 
-    services: "Services"
+    services: Services
     caller: Caller
     path: Mapping[str, Any]
     idempotency_key: str
@@ -55,7 +53,7 @@ class Call:
     """Of a write that is signed with an API key, in lower case."""
     hop: str = ""
     """The other end of the connection: a proxy, or the client itself."""
-    turn: "Turn | None" = None
+    turn: Turn | None = None
     """Of a request on a WebSocket, whose commands keep their order."""
     span: RequestSpan | None = None
     """Of a request that writes."""
@@ -143,13 +141,13 @@ class Operations:
         self.tag: Final = tag
         self.all: Final[list[Operation]] = []
 
-    def get(
+    def get[Handler: Callable[..., Awaitable[Any]]](
         self, path: str, access: Access = Access.PUBLIC, *, knows_caller: bool = False
-    ) -> Callable[[_Handler], _Handler]:
+    ) -> Callable[[Handler], Handler]:
         """Add an operation that changes nothing."""
         return self._added("GET", path, access, Weight.READ, knows_caller=knows_caller)
 
-    def post(
+    def post[Handler: Callable[..., Awaitable[Any]]](
         self,
         path: str,
         access: Access = Access.TRADE,
@@ -158,12 +156,12 @@ class Operations:
         kind: Kind = Kind.OTHER,
         knows_caller: bool = False,
         shares_answer: bool = False,
-    ) -> Callable[[_Handler], _Handler]:
+    ) -> Callable[[Handler], Handler]:
         """Add one that creates something, or whose request has a body."""
         options = {"knows_caller": knows_caller, "shares_answer": shares_answer}
         return self._added("POST", path, access, weight, kind, **options)
 
-    def patch(
+    def patch[Handler: Callable[..., Awaitable[Any]]](
         self,
         path: str,
         access: Access = Access.TRADE,
@@ -171,16 +169,18 @@ class Operations:
         kind: Kind = Kind.OTHER,
         shares_answer: bool = False,
         takes_budget_keys: bool = False,
-    ) -> Callable[[_Handler], _Handler]:
+    ) -> Callable[[Handler], Handler]:
         """Add one that changes something."""
         options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
         return self._added("PATCH", path, access, Weight.WRITE, kind, **options)
 
-    def put(self, path: str, access: Access = Access.TRADE) -> Callable[[_Handler], _Handler]:
+    def put[Handler: Callable[..., Awaitable[Any]]](
+        self, path: str, access: Access = Access.TRADE
+    ) -> Callable[[Handler], Handler]:
         """Add one that writes something whole."""
         return self._added("PUT", path, access, Weight.WRITE)
 
-    def delete(
+    def delete[Handler: Callable[..., Awaitable[Any]]](
         self,
         path: str,
         access: Access = Access.TRADE,
@@ -189,12 +189,12 @@ class Operations:
         kind: Kind = Kind.OTHER,
         shares_answer: bool = False,
         takes_budget_keys: bool = False,
-    ) -> Callable[[_Handler], _Handler]:
+    ) -> Callable[[Handler], Handler]:
         """Add one that ends something."""
         options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
         return self._added("DELETE", path, access, weight, kind, **options)
 
-    def _added(
+    def _added[Handler: Callable[..., Awaitable[Any]]](
         self,
         method: str,
         path: str,
@@ -205,8 +205,8 @@ class Operations:
         knows_caller: bool = False,
         shares_answer: bool = False,
         takes_budget_keys: bool = False,
-    ) -> Callable[[_Handler], _Handler]:
-        def add(handler: _Handler) -> _Handler:
+    ) -> Callable[[Handler], Handler]:
+        def add(handler: Handler) -> Handler:
             hints = get_type_hints(handler, include_extras=True)
             body, query, answer = (hints.get(name) for name in ("body", "query", "return"))
             knows = knows_caller or access is not Access.PUBLIC

@@ -52,7 +52,7 @@ class StreamConnection(WSListener):
 
     _socket: WebSocketProtocol
 
-    def __init__(self, hub: Hub, caller: "asyncio.Task[Caller]", peer: str) -> None:
+    def __init__(self, hub: Hub, caller: asyncio.Task[Caller], peer: str) -> None:
         """`caller` finds out who that is."""
         self._hub = hub
         self._caller = caller
@@ -219,7 +219,7 @@ class StreamConnection(WSListener):
         self._socket.input.resume_reading()
         self._catch_up()
 
-    def _identified(self, task: "asyncio.Task[Caller]") -> None:
+    def _identified(self, task: asyncio.Task[Caller]) -> None:
         if not task.cancelled() and task.exception() is None:
             self._end_with(task.result())
 
@@ -254,7 +254,7 @@ class StreamConnection(WSListener):
         count = len(self._public) + watched + account + more
         self._hub.services.connections.follow(self._socket.slot, count)
 
-    def _start_task(self, work: Coroutine[Any, Any, None]) -> "asyncio.Task[None]":
+    def _start_task(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         return asyncio.create_task(self._meter.run(work))
 
     def _end(self, problem: Problem) -> None:
@@ -344,7 +344,7 @@ class StreamConnection(WSListener):
             self._refuse("not_found", "there is no such market", *name)
         self._hub.batches.watch(self, names - wrong)
 
-    def _forget(self, name: tuple[Channel, int], task: "asyncio.Task[None]") -> None:
+    def _forget(self, name: tuple[Channel, int], task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)
         if self._subscribing.get(name) is task:
             del self._subscribing[name]
@@ -408,7 +408,7 @@ class StreamConnection(WSListener):
         self._account = self._start_task(channel.run(after))
         self._account.add_done_callback(self._account_ended)
 
-    def _account_ended(self, task: "asyncio.Task[None]") -> None:
+    def _account_ended(self, task: asyncio.Task[None]) -> None:
         """Tell the client why its account's stream has ended: it subscribes again, and resumes."""
         error = None if task.cancelled() else task.exception()
         if isinstance(error, Problem):

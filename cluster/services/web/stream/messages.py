@@ -137,7 +137,7 @@ class AccountUpdate(msgspec.Struct, frozen=True):
 
     sequence: int
     previous: int
-    events: list["dict[str, Any]"]
+    events: list[dict[str, Any]]
     balances: Balances
     positions: list[Position]
     type: Literal["update"] = "update"

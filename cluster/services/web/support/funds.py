@@ -141,7 +141,7 @@ async def _value_of_shares(client: Client, account: AccountRecord) -> int:
     for start in range(0, len(positions), _MARKETS_AT_ONCE):  # A maker has thousands.
         some = positions[start : start + _MARKETS_AT_ONCE]
         markets = await asyncio.gather(*(client.queries.market(held.market) for held in some))
-        value += sum(map(_value, some, markets))
+        value += sum(map(_value, some, markets, strict=True))
     return value
 
 

@@ -13,7 +13,7 @@ from contextlib import suppress
 from functools import cache, partial
 from http import HTTPStatus
 from time import monotonic_ns
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.client import (
     ClientError,
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from quorumbook.client.record_types.records import OrderRecord
     from quorumbook.cluster.services.web.serving.operations import Call
 
-_Result = TypeVar("_Result")
 _NO_REFUSALS: Final = frozenset({Code.OK, Code.CLIENT_ORDER_ID_IN_USE, Code.UNKNOWN_ORDER})
 """A repeated request gets these, and so does the cancel of an order that has just filled."""
 _SENDING_SECONDS: Final = 0.05
@@ -52,15 +51,15 @@ _SENDING_SECONDS: Final = 0.05
 which must not hold up the owner's cancels."""
 
 
-async def act(
+async def act[Result](
     call: Call,
-    command: Callable[[OrderEntry], Awaitable[_Result]],
+    command: Callable[[OrderEntry], Awaitable[Result]],
     action: Order | str,
     count: int = 1,
     *,
     is_cancel: bool = False,
     may_be_delayed: bool = False,
-) -> _Result:
+) -> Result:
     """Send a command for the caller, or `count` of them, when it is the owner's turn.
 
     `action` is what a refusal names. A cancel has reserved room in the queue, and is also sent

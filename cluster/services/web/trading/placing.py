@@ -278,7 +278,7 @@ async def _send(account: int, one: Order, orders: OrderEntry) -> Reply:
         terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
         try:
             reply = sender.submit(lambda frames: frames.place(*terms))
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             pass  # A number does not fit. The client's check names it.
         else:
             try:

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
 )
 from quorumbook.cluster.runtime.chain.lookups.freeze import Freeze, confirming_urls, read_freeze
 from quorumbook.cluster.runtime.chain.relaying import Token
-from quorumbook.cluster.runtime.chain.steps import Result, Steps, run_async
+from quorumbook.cluster.runtime.chain.steps import Steps, run_async
 from quorumbook.cluster.services.web.fairness.metering import Meter
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.http.problems import REFUSED, Problem
@@ -86,7 +86,7 @@ class Chain:
         (result,) = await self._ask_all([(method, parameters)])
         return result
 
-    async def run(self, steps: Steps[Result]) -> Result:
+    async def run[Result](self, steps: Steps[Result]) -> Result:
         """Return the result of some work with the node. Raises ChainError."""
         from quorumbook.contracts.json_rpc import NodeError
 
@@ -223,7 +223,7 @@ class Chain:
         self._is_failing = False
         return [answer["result"] for answer in answers]
 
-    async def _send(self, calls: list[Any], through: "NodeProvider | None" = None) -> Any:  # noqa: ANN401 - whatever a node answers
+    async def _send(self, calls: list[Any], through: NodeProvider | None = None) -> Any:  # noqa: ANN401 - whatever a node answers
         from quorumbook.contracts.json_rpc import NodeError
 
         meter = Meter.running

@@ -59,7 +59,7 @@ def checks(wallet: bytes, digest: bytes, signature: bytes) -> list[Check]:
         factory, factory_input, inner = decode(
             ("address", "bytes", "bytes"), signature.removesuffix(_WRAPPED)
         )
-    except (DecodingError, OverflowError):
+    except DecodingError, OverflowError:
         return []
     if len(factory_input) + len(inner) > SIGNATURE_BYTES_MAX:
         return []  # The two can overlap in the encoding.

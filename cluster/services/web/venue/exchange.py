@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import Final, TypeVar
+from typing import Final
 
 import structlog
 
@@ -14,7 +14,6 @@ from quorumbook.cluster.services.web.venue.withdrawals import UnsettledWithdrawa
 from quorumbook.config import Endpoint
 from quorumbook.node.domain.limits import Limit
 
-_Result = TypeVar("_Result")
 _log = structlog.get_logger()
 _AGAIN_SECONDS: Final = 1.0
 _LIMIT_SECONDS: Final = 10.0
@@ -109,7 +108,7 @@ class Exchange:
             self._rules = (await self.client.queries.status(linearizable=True)).rules_version
         return self._rules >= version
 
-    async def trade(self, command: Callable[[], Awaitable[_Result]]) -> _Result:
+    async def trade[Result](self, command: Callable[[], Awaitable[Result]]) -> Result:
         """Return the reply to a command; it is sent again if the session was over before."""
         try:
             return await command()

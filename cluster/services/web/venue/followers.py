@@ -60,7 +60,7 @@ class Followers:
                 try:
                     async with asyncio.timeout(PATIENCE_SECONDS):
                         answer = await _ask(reader, question, log_index)
-                except (ClientError, TimeoutError):
+                except ClientError, TimeoutError:
                     self._resting_until[address] = time.monotonic() + REST_SECONDS
                 else:
                     self.answers["follower"] += 1

@@ -45,7 +45,7 @@ class ForwardedLogin:
     @classmethod
     async def begin(
         cls, leader: Endpoint, authorities: Path | None, public_key: bytes
-    ) -> "ForwardedLogin":
+    ) -> ForwardedLogin:
         """Connect to the leader and take its challenge. Raises NotConnectedError."""
         try:
             async with asyncio.timeout(ANSWER_SECONDS):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from contextvars import ContextVar
-from typing import Final, TypeVar
+from typing import Final
 from weakref import WeakValueDictionary
 
 from quorumbook.cluster.services.web.fairness.metering import Meter, charged
@@ -23,7 +23,6 @@ PUBLIC_WAITING_LEAST: Final = 16
 """While no more public questions wait for a thread, none is refused."""
 asker: Final[ContextVar[Hashable]] = ContextVar("asker", default=0)
 """The owner, or as a text the address, whose request is being answered."""
-_Found = TypeVar("_Found")
 
 
 class HistoryThreads:
@@ -38,9 +37,9 @@ class HistoryThreads:
         self._public = asyncio.Semaphore(PUBLIC_THREADS)
         self._waiting_since: list[float] = []
 
-    async def run(
-        self, work: Callable[[], _Found], patience: float = math.inf, *, is_small: bool = False
-    ) -> _Found:
+    async def run[Found](
+        self, work: Callable[[], Found], patience: float = math.inf, *, is_small: bool = False
+    ) -> Found:
         """Run `work`. Its asker's turn lasts to its end, also if nobody waits. Raises Problem.
 
         A client whose debt lasts longer than `patience` seconds is told when to come back. Small

@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable
-from typing import Any, Final, Generic, Protocol, TypeVar
+from typing import Any, Final, Protocol
 
 import structlog
 
@@ -32,15 +32,12 @@ class Feed(Protocol):
         """Follow no more."""
 
 
-_Feed = TypeVar("_Feed", bound=Feed)
-
-
-class KeptFeeds(Generic[_Feed]):
+class KeptFeeds[Kept: Feed]:
     """One feed for each account or market, shared by all who use it."""
 
     def __init__(
         self,
-        start: Callable[[int], Awaitable[_Feed]],
+        start: Callable[[int], Awaitable[Kept]],
         limit: int,
         setting: str,
         clock: Callable[[], float] = time.monotonic,
@@ -50,9 +47,9 @@ class KeptFeeds(Generic[_Feed]):
         self.limit: Final = limit
         self._setting = setting
         self._clock = clock
-        self._feeds: OrderedDict[int, tuple[_Feed, float]] = OrderedDict()
+        self._feeds: OrderedDict[int, tuple[Kept, float]] = OrderedDict()
         """With the time of the last use, the oldest first."""
-        self._starting: dict[int, asyncio.Task[_Feed]] = {}
+        self._starting: dict[int, asyncio.Task[Kept]] = {}
         self._sweep: asyncio.TimerHandle | None = None
         self._warned_at = float("-inf")
 
@@ -60,7 +57,7 @@ class KeptFeeds(Generic[_Feed]):
         """Return how many feeds count toward the limit."""
         return len(self._feeds) + len(self._starting)
 
-    def running(self, number: int) -> _Feed | None:
+    def running(self, number: int) -> Kept | None:
         """Return the feed of an account or a market if it runs already."""
         feed, _ = self._feeds.pop(number, (None, 0.0))
         if feed is None or feed.ended:
@@ -68,7 +65,7 @@ class KeptFeeds(Generic[_Feed]):
         self._feeds[number] = feed, self._clock()
         return feed
 
-    async def of(self, number: int) -> _Feed:
+    async def of(self, number: int) -> Kept:
         """Return the feed of an account or a market. Raises ClientError; Problem at the limit."""
         feed = self.running(number)
         if feed is not None:
@@ -79,7 +76,7 @@ class KeptFeeds(Generic[_Feed]):
             starting = self._starting[number] = shared_task(self._begin(number))
         return await asyncio.shield(starting)
 
-    async def _begin(self, number: int) -> _Feed:
+    async def _begin(self, number: int) -> Kept:
         try:
             feed = await self._start(number)
         finally:

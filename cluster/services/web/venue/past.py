@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
-from typing import Final, TypeVar
+from typing import Final
 
 import structlog
 
@@ -46,7 +46,6 @@ _FOR_DEBT: Final = 2 / 3
 _CHECK_SECONDS: Final = 30.0
 _CHECK_AGAIN_SECONDS: Final = 2.0
 _LOADING_RETRY_MS: Final = 10_000
-_Found = TypeVar("_Found")
 _log = structlog.get_logger()
 
 
@@ -100,7 +99,7 @@ class Past:
             is_fine = self._checked_for == self._owners.readings and not self.mismatch
             await asyncio.sleep(_CHECK_SECONDS if is_fine else _CHECK_AGAIN_SECONDS)
 
-    async def ask(self, question: Callable[[History], _Found]) -> _Found:
+    async def ask[Found](self, question: Callable[[History], Found]) -> Found:
         """Return an answer. Raises Problem where nothing is recorded, ClientError."""
         found = await self.ask_if_recorded(question)
         if found is None:
@@ -109,25 +108,25 @@ class Past:
             )
         return found
 
-    async def read(self, work: Callable[[Transaction], _Found]) -> _Found:
+    async def read[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Do the same for a query that `History` does not have."""
         return await self.ask(self._question(work))
 
-    async def try_read(self, work: Callable[[Transaction], _Found]) -> _Found | None:
+    async def try_read[Found](self, work: Callable[[Transaction], Found]) -> Found | None:
         """Do what `try_ask` does for such a query."""
         return await self.try_ask(self._question(work))
 
-    def _question(self, work: Callable[[Transaction], _Found]) -> Callable[[History], _Found]:
-        def question(_: History) -> _Found:
+    def _question[Found](self, work: Callable[[Transaction], Found]) -> Callable[[History], Found]:
+        def question(_: History) -> Found:
             with self._database.transaction(read_only=True) as transaction:
                 require_loaded(transaction)
                 return work(transaction)
 
         return question
 
-    async def ask_if_recorded(
-        self, question: Callable[[History], _Found], seconds: float = WAIT_SECONDS
-    ) -> _Found | None:
+    async def ask_if_recorded[Found](
+        self, question: Callable[[History], Found], seconds: float = WAIT_SECONDS
+    ) -> Found | None:
         """Return an answer, or None where nothing is recorded. Raises Problem, ClientError."""
         self._store.check()
         began_ns = time.monotonic_ns()
@@ -155,7 +154,7 @@ class Past:
         finally:
             note_wait(Stage.DATABASE, began_ns)
 
-    async def try_ask(self, question: Callable[[History], _Found]) -> _Found | None:
+    async def try_ask[Found](self, question: Callable[[History], Found]) -> Found | None:
         """Return what adds to an answer; None if the history does not have it at once."""
         with suppress(ClientError, Problem):
             return await self.ask_if_recorded(question, OPTIONAL_SECONDS)
@@ -248,7 +247,7 @@ class Past:
     def _open(self) -> bool:
         try:
             self._history = History(self._database)
-        except (DatabaseUnavailableError, HistoryMismatchError):
+        except DatabaseUnavailableError, HistoryMismatchError:
             raise
         except DatabaseError:
             return False

@@ -51,7 +51,7 @@ async def past_fills(exchange: Exchange, market: int, sequence: int) -> list[Fil
             async with asyncio.timeout(_SECONDS):
                 stream = await client.market_data.market(market, after=after, partial=True)
             events = await _read(stream, sequence, _TRADES_SECONDS)
-    except (ClientError, TimeoutError):
+    except ClientError, TimeoutError:
         return []  # The next trades come by themselves.
     return [one for one in events if isinstance(one, Fill)]
 

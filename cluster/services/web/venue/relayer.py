@@ -1,6 +1,6 @@
 """Asks the relayer, which holds the key that pays for gas. The web process has no such key."""
 
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 import structlog
@@ -18,7 +18,6 @@ from quorumbook.config.outgoing.messages import Request, RequestError, Retry, ur
 
 _SECONDS: Final = 1.5
 """It answers from memory. With a request to the chain, this is within the page's ten seconds."""
-_Answer = TypeVar("_Answer")
 _log = structlog.get_logger()
 
 
@@ -38,7 +37,7 @@ class RelayerClient:
         """Return how far a payment is. Without an answer, the relayer may still have taken it."""
         return await self._ask(SEND_PATH, request, Progress)
 
-    async def _ask(self, path: str, body: object, kind: type[_Answer]) -> _Answer | None:
+    async def _ask[Answer](self, path: str, body: object, kind: type[Answer]) -> Answer | None:
         from quorumbook.config.outgoing.asynchronous import fetch  # aiohttp is slow to import.
 
         request = Request(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from enum import Enum
 from fractions import Fraction
 from functools import lru_cache
-from typing import Annotated, Final, NamedTuple, TypeVar
+from typing import Annotated, Final, NamedTuple
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -50,7 +50,6 @@ Time = Annotated[int, Meta(ge=1, le=_ID_MAX // _MS)]
 OrderId = Annotated[str, Meta(pattern="^[0-9]{1,19}$", examples=["17"])]
 _UUID: Final = "[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 ClientOrderId = Annotated[str, Meta(pattern=f"^([0-9]{{1,19}}|{_UUID})$", examples=["17"])]
-_View = TypeVar("_View", bound=msgspec.Struct)
 
 
 class _Choice(Enum):
@@ -315,7 +314,7 @@ def client_id_in_path(text: str) -> int:
     raise not_found("order")
 
 
-def with_uuid(view: _View, sent: str | None) -> _View:
+def with_uuid[View: msgspec.Struct](view: View, sent: str | None) -> View:
     """Return an order with the client order id of the request, if that is a UUID.
 
     The exchange keeps only the number, so other answers cannot show it.

@@ -5,10 +5,9 @@ const waiting = new Map<string, () => void>();
 
 subscribe('undici:request:bodySent', (message) => {
   if (!waiting.size) return;
-  const { headers } = (message as { request: { headers: string | unknown[] } }).request;
-  const parts = typeof headers === 'string' ? headers.split(/: |\r\n/) : headers; // Node 20 has one text.
-  const at = parts.findIndex((one) => String(one).toLowerCase() === 'idempotency-key');
-  if (at >= 0) waiting.get(String(parts[at + 1]))?.();
+  const { headers } = (message as { request: { headers: unknown[] } }).request;
+  const at = headers.findIndex((one) => String(one).toLowerCase() === 'idempotency-key');
+  if (at >= 0) waiting.get(String(headers[at + 1]))?.();
 });
 
 /** Sends the request with this idempotency key. Resolves when it is written, or when it has ended. */

@@ -32,7 +32,7 @@ _PROGRAM = (
 )
 
 
-def begin(*words: str) -> "subprocess.Popen[str]":
+def begin(*words: str) -> subprocess.Popen[str]:
     """Start a command as a shell does, and do not wait for it."""
     return subprocess.Popen(
         [sys.executable, "-c", _PROGRAM, *words],

@@ -11,7 +11,7 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
-from typing import Any, Final, NamedTuple, TypeVar
+from typing import Any, Final, NamedTuple
 from urllib.parse import urlsplit
 
 import pytest
@@ -35,7 +35,6 @@ from tests.support.web.browser import Browser
 
 __all__ = ["chromium"]
 pytestmark = [pytest.mark.slow, pytest.mark.integration, pytest.mark.timeout(1_800)]
-_T = TypeVar("_T")
 USDC: Final = 1_000_000
 DEPOSIT: Final = 1_000 * USDC
 CUP: Final = "Who wins the cup?"
@@ -48,7 +47,7 @@ WAITS: Final = "A second person must confirm"
 MARKUP: Final = "<img src=x onerror=alert(1)>"
 
 
-def outside(work: Callable[[], _T]) -> _T:
+def outside[T](work: Callable[[], T]) -> T:
     """Run what needs an event loop, because this thread has the browser's."""
     with ThreadPoolExecutor(1) as thread:
         return thread.submit(work).result()

@@ -54,7 +54,7 @@ def has_backup(founders: Founders, store: str, folder: Path) -> bool:
         restored_data.confirmed_point(
             backups, replicas.read_bytes(), folder, founders.person("test")
         )
-    except (StoreError, FileNotFoundError):
+    except StoreError, FileNotFoundError:
         return False
     return True
 

@@ -62,7 +62,7 @@ def test_proxy_prefers_a_ready_process_and_otherwise_takes_one_that_runs(tmp_pat
             with closing(HTTPSConnection("localhost", 8443, context=context)) as connection:
                 connection.request("POST", "/", "cancel", {"X-Forwarded-For": "192.0.2.1"})
                 return connection.getresponse().read().decode()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return ""
 
     def await_answer_of(port: int) -> None:

@@ -41,7 +41,7 @@ _HOLDER_WITHOUT_MAIN_THREAD = _HOLDER.replace(
 
 
 @contextmanager
-def holder_of(file: Path, program: str = _HOLDER) -> "Iterator[subprocess.Popen[str]]":
+def holder_of(file: Path, program: str = _HOLDER) -> Iterator[subprocess.Popen[str]]:
     """Run a process that has `file` locked."""
     words = [sys.executable, "-c", program, str(file)]
     with subprocess.Popen(
@@ -56,7 +56,7 @@ def holder_of(file: Path, program: str = _HOLDER) -> "Iterator[subprocess.Popen[
 
 
 @pytest.fixture
-def stranger() -> "Iterator[subprocess.Popen[bytes]]":
+def stranger() -> Iterator[subprocess.Popen[bytes]]:
     """Run a process that has nothing to do with any cluster."""
     with subprocess.Popen(["sleep", "600"]) as process:
         yield process
@@ -87,7 +87,7 @@ def test_process_whose_main_thread_has_ended_is_still_seen(tmp_path: Path) -> No
 @pytest.mark.parametrize("portable", [False, True])
 def test_unrelated_process_with_the_pid_in_a_node_lock_file_gets_no_signal(
     tmp_path: Path,
-    stranger: "subprocess.Popen[bytes]",
+    stranger: subprocess.Popen[bytes],
     monkeypatch: pytest.MonkeyPatch,
     portable: bool,
 ) -> None:
@@ -110,7 +110,7 @@ def test_unrelated_process_with_the_pid_in_a_node_lock_file_gets_no_signal(
 
 
 def test_unrelated_process_with_the_pid_in_a_settler_lock_file_gets_no_signal(
-    tmp_path: Path, stranger: "subprocess.Popen[bytes]"
+    tmp_path: Path, stranger: subprocess.Popen[bytes]
 ) -> None:
     file = tmp_path / "settler-1" / "process.lock"
     file.parent.mkdir()

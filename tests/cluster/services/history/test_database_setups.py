@@ -44,7 +44,7 @@ while not claim.lost:
 """
 
 
-def notes_in(address: str | Path) -> "closing[Database]":
+def notes_in(address: str | Path) -> closing[Database]:
     database = open_database(address)
     database.migrate("notes", [create_notes])
     return closing(database)

@@ -202,7 +202,7 @@ def test_payer_waits_for_the_load(loss: Loss) -> None:
     class Payer:
         status, rounds = PayerStatus(), 0
 
-        def made(self, _: object, status: PayerStatus) -> "Payer":
+        def made(self, _: object, status: PayerStatus) -> Payer:
             self.status = status
             return self
 

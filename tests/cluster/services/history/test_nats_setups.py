@@ -54,7 +54,7 @@ class Recorded:
             self.exchange.trade(Intent.BUY_YES, 1, 0.40)
         self.exchange.history().close()
 
-    def open(self) -> "closing[Database]":
+    def open(self) -> closing[Database]:
         return closing(open_database(self.file))
 
     def events(self) -> int:

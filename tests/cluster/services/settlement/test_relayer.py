@@ -48,7 +48,7 @@ SEND: Final = "eth_sendRawTransaction"
 class Payer:
     """A new wallet with USDC and no ETH."""
 
-    def __init__(self, setup: "Setup", amount: int) -> None:
+    def __init__(self, setup: Setup, amount: int) -> None:
         """Mint the amount."""
         self._setup, self._account = setup, Account.create()
         self.address = bytes.fromhex(self._account.address[2:])

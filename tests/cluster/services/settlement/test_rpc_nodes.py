@@ -54,7 +54,7 @@ class FaultyNode:
         return {"jsonrpc": "2.0", "id": asked["id"], **outcome}
 
     @asynccontextmanager
-    async def running(self) -> AsyncIterator["FaultyNode"]:
+    async def running(self) -> AsyncIterator[FaultyNode]:
         """Answer on a free port."""
         application = web.Application()
         application.router.add_post("/{key:.*}", self.respond)

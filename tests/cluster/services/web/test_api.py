@@ -28,7 +28,7 @@ ORDER = {"side": "buy", "outcome": "yes", "price": "0.62", "shares": "10"}
 @contextmanager
 def another_process(
     venue: Venue, *settings: str, prefix: tuple[str, ...] = ()
-) -> Iterator[tuple[str, "subprocess.Popen[bytes]"]]:
+) -> Iterator[tuple[str, subprocess.Popen[bytes]]]:
     """Run a second web process with the same keys and database, and kill it at the end."""
     folder = venue.terminal.data / "web-1"
     listen = f"127.0.0.1:{free_base_port()}"

@@ -25,7 +25,7 @@ def client(request: pytest.FixtureRequest) -> Environment:
     """Return a virtual environment with the client, cached between runs."""
     interpreter = find_interpreter("3.12", "3.13")
     if interpreter is None:
-        pytest.skip("Forkast's client needs Python 3.12 or newer, and there is none")
+        pytest.skip("Forkast's client needs Python 3.12 or 3.13, and there is none")
     assert request.config.cache is not None
     return Environment(request.config.cache.mkdir("forkast-client"), PACKAGES, interpreter)
 

@@ -169,7 +169,7 @@ def test_open_file_limit_is_raised_and_never_reached(venue: Venue) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
-    [("java", "OwnApiClient.java"), ("node", "--experimental-websocket", "own_api_client.mjs")],
+    [("java", "OwnApiClient.java"), ("node", "own_api_client.mjs")],
     ids=["java", "node"],
 )
 def test_java_and_node_clients_trade_and_stream(venue: Venue, command: tuple[str, ...]) -> None:

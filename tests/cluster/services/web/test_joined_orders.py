@@ -46,7 +46,7 @@ def client_of(bot: Browser, retry_seconds: float = 30) -> WebClient:
     return WebClient(bot.url, ":".join(bot.key or ()), retry_seconds=retry_seconds)
 
 
-def place_many(web: WebClient, venue: Venue, count: int) -> "asyncio.Future[list[Any]]":
+def place_many(web: WebClient, venue: Venue, count: int) -> asyncio.Future[list[Any]]:
     calls = (web.place(venue.market, "buy", "yes", "0.01", 10) for _ in range(count))
     return asyncio.gather(*calls, return_exceptions=True)
 

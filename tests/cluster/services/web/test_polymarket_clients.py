@@ -79,7 +79,7 @@ def test_nautilus_trader_parses_every_message(venue: Venue, request: pytest.Fixt
     """Only in `make soak`, because nautilus_trader needs about 1 GB of packages."""
     interpreter = find_interpreter("3.12", "3.13")
     if interpreter is None:
-        pytest.skip("nautilus_trader needs Python 3.12 or newer")
+        pytest.skip("nautilus_trader needs Python 3.12 or 3.13")
     assert request.config.cache is not None
     folder = request.config.cache.mkdir("nautilus-trader")
     run_program(venue, Environment(folder, NAUTILUS_PACKAGES, interpreter), "nautilus_parsers")
@@ -88,12 +88,9 @@ def test_nautilus_trader_parses_every_message(venue: Venue, request: pytest.Fixt
 def test_nautilus_trader_places_fills_and_cancels(
     venue: Venue, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
-    interpreter = find_interpreter("3.12", "3.13", "3.14")
-    if interpreter is None:
-        pytest.skip("nautilus_trader needs Python 3.12 or newer")
     assert request.config.cache is not None
     folder = request.config.cache.mkdir("nautilus-node")
-    nautilus = Environment(folder, ["nautilus_trader==2.0.0rc6"], interpreter)
+    nautilus = Environment(folder, ["nautilus_trader==2.0.0rc6"])
     market, key = market_with_fee(venue), venue.account("nautilus")
     bot = Program(venue, Wallet(bytes.fromhex(key.read_text().strip())))
     (tmp_path / "login.json").write_text(

@@ -53,7 +53,7 @@ class Form(NamedTuple):
     snapshot: ModuleType
 
     @classmethod
-    def load(cls) -> "Form":
+    def load(cls) -> Form:
         """Import the core, compiled or interpreted as the import system is currently set."""
         names = (
             "quorumbook.node.engine.venue",

@@ -67,7 +67,7 @@ class NodePackages:
         """Run the text of a program, and return what it prints."""
         file = self.folder / "program.mjs"  # Beside the packages, or it would not find them.
         file.write_text(program)
-        options = ("--experimental-websocket", "--import", Path(__file__).parent / "only_local.mjs")
+        options = ("--import", Path(__file__).parent / "only_local.mjs")
         done = _run("timeout", 300, "node", *options, file, *arguments, check=False, folder=folder)
         assert done.returncode == 0, done.stdout[-3_000:] + done.stderr[-3_000:]
         return done.stdout
@@ -86,7 +86,7 @@ def find_interpreter(*versions: str) -> Path | None:
 
 def _run(
     *words: object, check: bool = True, folder: Path | None = None
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
         [str(one) for one in words],
         capture_output=True,

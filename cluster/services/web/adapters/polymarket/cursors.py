@@ -2,7 +2,7 @@
 
 from base64 import b64decode, urlsafe_b64encode
 from binascii import Error
-from typing import Any, Final, Generic, Self, TypeVar
+from typing import Any, Final, Self
 
 import msgspec
 
@@ -12,19 +12,18 @@ LIMIT: Final = 500
 """Items on a page."""
 _FIRST: Final = frozenset({"", "0"})
 _LAST: Final = "-1"
-_Item = TypeVar("_Item")
 
 
-class Listed(msgspec.Struct, Generic[_Item], frozen=True):
+class Listed[Item](msgspec.Struct, frozen=True):
     """A page of a list."""
 
-    data: list[_Item]
+    data: list[Item]
     next_cursor: str
     limit: int
     count: int
 
     @classmethod
-    def of(cls, items: list[_Item], next_cursor: str) -> Self:
+    def of(cls, items: list[Item], next_cursor: str) -> Self:
         """Return a page with these items."""
         return cls(items, next_cursor, LIMIT, len(items))
 

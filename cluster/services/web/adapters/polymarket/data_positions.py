@@ -93,7 +93,7 @@ async def read_holdings(services: Services, account: int) -> list[Holding]:
     try:
         if records:
             await services.history_lag.require_account(account)
-    except (Problem, DatabaseError):  # Bots need the sizes to trade, so only costs are left out.
+    except Problem, DatabaseError:  # Bots need the sizes to trade, so only costs are left out.
         is_behind = True
     markets = [] if is_behind else [one.market for one in records]
     past, found, nothing = (

@@ -45,7 +45,7 @@ class Order(NamedTuple):
     ascending: bool
 
     @classmethod
-    def of(cls, text: str, *, ascending: bool) -> "Order":
+    def of(cls, text: str, *, ascending: bool) -> Order:
         """Read field names with commas. Raises Problem."""
         names = (one.replace("_", "").lower() for one in split_names([text]))
         fields = tuple(dict.fromkeys(_OTHER_NAMES.get(one, one) for one in names))

@@ -33,7 +33,7 @@ class Tag(NamedTuple):
     slug: str
 
     @classmethod
-    def of(cls, category: str) -> "Tag":
+    def of(cls, category: str) -> Tag:
         """Return the tag of a category."""
         letters = "".join(one if one.isascii() and one.isalnum() else " " for one in category)
         slug = "-".join(letters.lower().split())
@@ -72,7 +72,7 @@ class Row:
         return self._services.catalogue.about(self.kind, self.number, self.record.name)
 
     @cached_property
-    def event(self) -> "Row | None":
+    def event(self) -> Row | None:
         """Return the event of a market."""
         if isinstance(self.record, EventRecord):
             return None

@@ -54,7 +54,7 @@ class KnownMarket(NamedTuple):
         edge = rules.edge_tick if rules else 0
         return next(one for one in _TICKS if self.record.tick % one == 0 and edge % one == 0)
 
-    def with_grid(self, grid: GridChanged) -> "KnownMarket":
+    def with_grid(self, grid: GridChanged) -> KnownMarket:
         """Return the market after a change of its tick size or minimums."""
         rules = self.details.rules
         if rules is not None:

@@ -5,7 +5,7 @@ import time
 from collections.abc import Awaitable, Iterable
 from contextlib import suppress
 from functools import partial
-from typing import Annotated, Final, NamedTuple, TypeVar
+from typing import Annotated, Final, NamedTuple
 
 import msgspec
 from msgspec import Meta
@@ -80,7 +80,6 @@ _INVALID_AMOUNTS: Final = {
 }
 _NO_MATCH: Final = "no orders found to match: FAK orders fill what they can at once"
 _GONE: Final = "the order is not open: it was canceled or matched, or never existed"
-_Result = TypeVar("_Result")
 
 
 class PostedOrder(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_fields=True):
@@ -158,7 +157,7 @@ def _add_rate_headers(call: Call, orders: int) -> None:
     call.response_headers += call.services.rates.polymarket_headers(share, orders)
 
 
-async def _attempt(work: Awaitable[_Result]) -> _Result | Problem:
+async def _attempt[Result](work: Awaitable[Result]) -> Result | Problem:
     try:
         return await work
     except Problem as problem:

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from functools import partial
 from hashlib import sha1
-from typing import Annotated, Any, Final, TypeVar
+from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec import Meta
@@ -38,7 +38,6 @@ TOKENS_MAX: Final = 500
 TOKENS_A_READ: Final = 10
 """So many tokens of a list count as one request more."""
 SIDES: Final = ("BUY", "SELL")
-_Answer = TypeVar("_Answer")
 
 
 class TokenQuery(msgspec.Struct, frozen=True):
@@ -330,9 +329,9 @@ def _tokens(query: TokensQuery) -> list[BookParams]:
     return [BookParams(one) for one in names]
 
 
-async def _each(
-    call: Call, tokens: list[BookParams], one: Callable[[Services, str], Awaitable[_Answer]]
-) -> dict[str, _Answer]:
+async def _each[Answer](
+    call: Call, tokens: list[BookParams], one: Callable[[Services, str], Awaitable[Answer]]
+) -> dict[str, Answer]:
     names = list(dict.fromkeys(each.token_id for each in await _only_known(call.services, tokens)))
     found = await gather_in_parts(partial(one, call.services), names, 1)
     return dict(zip(names, found, strict=True))

@@ -88,7 +88,7 @@ class Presence:
 
     is_slow = False
 
-    def __init__(self, socket: "ClobSocket") -> None:
+    def __init__(self, socket: ClobSocket) -> None:
         """Stand for a connection."""
         self._socket = socket
 
@@ -173,7 +173,7 @@ class ClobSocket(StreamConnection):
             message = f"{_WAITING_BYTES_MAX} bytes of this connection's messages may wait"
             raise self._meter.share.refusal(Quota.PROCESSOR, message, DEBT_SECONDS_MAX)
 
-    def _account_ended(self, task: "asyncio.Task[None]") -> None:
+    def _account_ended(self, task: asyncio.Task[None]) -> None:
         """End the connection when events may be missing.
 
         Clients know no message that says so. They connect again, and ask for orders and trades.

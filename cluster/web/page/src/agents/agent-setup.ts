@@ -81,7 +81,7 @@ export class AgentSetup extends View {
           @input=${({ target }: InputEvent) => (this.python = (target as HTMLInputElement).value)}
         />
         <small id="agent-python-hint">
-          ${withMarkup(str`Version 3.11 or later, after ${html`<code>pip install './quorumbook-client[agent]'</code>`} in Quorumbook’s source folder. For a virtual environment, give the full path of its Python.`)}
+          ${withMarkup(str`Version 3.14 or later, after ${html`<code>pip install './quorumbook-client[agent]'</code>`} in Quorumbook’s source folder. For a virtual environment, give the full path of its Python.`)}
         </small>
       </div>
       ${option('realMoney', msg('Allow orders with real money'), withoutSwitch)}

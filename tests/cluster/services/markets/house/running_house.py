@@ -49,7 +49,7 @@ class RunningHouse:
         with closing(Store(open_database(self.database))) as store:
             store.migrate()
 
-    async def open(self, settings: str, *, is_named: bool = True) -> "RunningHouse":
+    async def open(self, settings: str, *, is_named: bool = True) -> RunningHouse:
         """Fund the accounts, and start the programs."""
         for address in (WALLET.address, b"a" * 20, b"b" * 20):
             await self.world.exchange.trader(100_000 * USDC, address)

@@ -112,7 +112,7 @@ class ScriptedHouse:
     async def parlay(self, number: int, _: int) -> tuple[object, ...]:
         return tuple(self.stored[number][1:])
 
-    async def executions(self, _: int) -> "ScriptedHouse":
+    async def executions(self, _: int) -> ScriptedHouse:
         return self
 
     async def __aiter__(self) -> AsyncIterator[object]:

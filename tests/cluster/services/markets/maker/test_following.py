@@ -59,7 +59,7 @@ class Venue:
         self.world, self.file, self.ledger = world, world.file(text), folder / "ledger.json"
         self.status = MakerStatus()
 
-    async def open(self) -> "Venue":
+    async def open(self) -> Venue:
         await self.world.sell(self.file)
         await self.world.exchange.trader(CASH, WALLET.address)
         self.trader = await self.world.exchange.trader(10**6 * USDC)

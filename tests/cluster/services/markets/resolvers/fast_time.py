@@ -7,11 +7,10 @@ import asyncio
 import selectors
 import time
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 import pytest
 
-_T = TypeVar("_T")
 BEGINS = 1_798_812_000
 """2027-01-01T14:00:00Z."""
 
@@ -31,7 +30,7 @@ class _Loop(asyncio.SelectorEventLoop):
         super().__init__(selector)
         self._skipping = selector
 
-    def run_in_executor(self, executor: Any, func: Callable[..., _T], *args: Any) -> Any:  # type: ignore[override]
+    def run_in_executor[T](self, executor: Any, func: Callable[..., T], *args: Any) -> Any:  # type: ignore[override]
         def ended(_: object) -> None:
             self._skipping.threads -= 1
 
@@ -41,12 +40,12 @@ class _Loop(asyncio.SelectorEventLoop):
         return future
 
     async def shutdown_default_executor(self, *timeout: float | None) -> None:
-        """Skip no time meanwhile: since Python 3.12, this wait for threads has a time-out."""
+        """Skip no time meanwhile, because this wait for threads has a time-out."""
         self._skipping.threads += 1
         await super().shutdown_default_executor(*timeout)
 
 
-def run_fast(work: Coroutine[Any, Any, _T]) -> _T:
+def run_fast[T](work: Coroutine[Any, Any, T]) -> T:
     """Run `work` with clocks that begin at BEGINS."""
     selector = _Selector()
     with pytest.MonkeyPatch.context() as patch:

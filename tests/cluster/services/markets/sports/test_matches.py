@@ -57,7 +57,7 @@ class Season:
         """Return a client with the scheduler's key."""
         return self.world.exchange.client(self.key)
 
-    async def start(self, resolvers: int = 2) -> "Season":
+    async def start(self, resolvers: int = 2) -> Season:
         """Start the programs, and let them list."""
         await self.world.exchange.operator.admin.grant_key(Role.CREATOR, bytes(self.key.verify_key))
         self.task = self.world.exchange.start(self.scheduler.run())

@@ -1,0 +1,1 @@
+import{xc as a}from"./chunk-4PZDRIHS.js";import"./chunk-EW5OMJWM.js";export{a as Page};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-DWIXGOSR.js";import"./chunk-SBEI6Y2W.js";import"./chunk-6QI4RJLL.js";import"./chunk-AXAU6REO.js";import"./chunk-VUF6RYCN.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
