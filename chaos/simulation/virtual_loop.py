@@ -139,9 +139,9 @@ class VirtualLoop(asyncio.AbstractEventLoop):
         for task in self._tasks:
             if not task.done():
                 task._log_destroy_pending = False  # type: ignore[attr-defined]
-                coroutine = task.get_coro()
-                with suppress(BaseException):
-                    coroutine.close()
+                if coroutine := task.get_coro():
+                    with suppress(BaseException):
+                        coroutine.close()
         self._tasks.clear()
 
     # Time.

@@ -163,7 +163,8 @@ class Day:
         for stamp_ns, log_index, kind, _, frames, start in events:
             self.book.venue_index = log_index
             if kind == layout.PAUSE_SET:
-                self._pauses.append((stamp_ns, *formats.PAUSE_SET.unpack_from(frames, start)))
+                scope, subject, level = formats.PAUSE_SET.unpack_from(frames, start)
+                self._pauses.append((stamp_ns, scope, subject, level))
 
     def _take_pauses(self, until_ns: int) -> None:
         while self._pauses and self._pauses[0][0] <= until_ns:

@@ -52,7 +52,6 @@ from quorumbook.cluster.services.web.login.tables import (
     LOGINS,
     ApiKey,
     Login,
-    Permission,
     Table,
 )
 from quorumbook.cluster.services.web.processes import STOPPED, find_web, health_of
@@ -260,7 +259,7 @@ def reader_address(data: Path, url: str) -> str:
     return f"{origin}/operator#{new_reader_token(key, origin, now_ms() + TOKEN_SECONDS * 1_000)}"
 
 
-def _end_all(
+def _end_all[Permission: (ApiKey, Login)](
     store: Store,
     copy: LocalCopy,
     table: Table[Permission],
@@ -273,7 +272,9 @@ def _end_all(
         return _end_in_copy(copy, table, rows)
 
 
-def _end_in_copy(copy: LocalCopy, table: Table[Permission], rows: list[Permission]) -> set[str]:
+def _end_in_copy[Permission: (ApiKey, Login)](
+    copy: LocalCopy, table: Table[Permission], rows: list[Permission]
+) -> set[str]:
     """End rows in this machine's copy, and return the names of those that were valid.
 
     The database cannot count them later: a web process may pass these ends on first.

@@ -85,7 +85,7 @@ class WebChecks:
             users.update(callers(address, cluster.data, expected["credentials"]))
 
         def history() -> Iterable[str]:
-            words = ("-m", "tests.released.answers", cluster.data, *expected["history"])
+            words = ["-m", "tests.released.answers", str(cluster.data), *expected["history"]]
             return comparison.state(expected["history"], json.loads(self._installed.python(*words)))
 
         if check(f"{part}: nodes, recorder and web process start", start):

@@ -171,8 +171,8 @@ class Adversary:
     def _field(self, layout: Layout, field: Field, random: Random) -> bytes:
         if field.is_integer:
             soon = self.state.stamp_ns + random.choice((5 * SECOND_NS, 9 * PERIOD_NS))
-            values = (0, 0, soon) if field.python.endswith("_ns") else _SMALL
-            values = _VALUES.get(field.name, values)
+            usual = (0, 0, soon) if field.python.endswith("_ns") else _SMALL
+            values = _VALUES.get(field.name, usual)
             return int(random.choice(values)).to_bytes(field.size, "little")
         content = b""
         if field.name == "public_key" and layout.name == "ATTEST":

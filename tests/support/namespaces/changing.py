@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Final
 
 import pytest
+from web3 import Web3
 
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import NEW_OPERATOR, SERVER
@@ -119,7 +120,7 @@ def finish_change(world: World) -> None:
     team, chain = world.team, world.chain
     assert "is unfinished: signers" in team.type(BEN, "quorumbook doctor --wide || :")
     amount, payer = re.findall(r"needs (\S+) ETH at (\w+)", repeat(world))[0]
-    chain.ask("anvil_setBalance", payer, hex(chain.web3.to_wei(amount, "ether")))
+    chain.ask("anvil_setBalance", payer, hex(Web3.to_wei(amount, "ether")))
     assert "guardian approve" in repeat(world)
     consent = CONSENT.replace("VAULT", world.vault).replace(
         "--wallet guardian.key", "--print --json"

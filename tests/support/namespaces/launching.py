@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import pytest
+from web3 import Web3
 
 from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.contracts import deploy, toolchain
@@ -177,7 +178,7 @@ def launch(world: World) -> None:
     team = world.team
     world.lead(ANA, LAUNCH)
     amount, payer = team.read(ANA, r"needs (\S+) ETH at (\w+)").groups()
-    world.chain.ask("anvil_setBalance", payer, hex(world.chain.web3.to_wei(amount, "ether")))
+    world.chain.ask("anvil_setBalance", payer, hex(Web3.to_wei(amount, "ether")))
     for number in (*world.servers, BEN, CLEO):
         team.accept(ANA, number, APPROVE if number in OPERATORS else JOIN)
     team.call(OPERATORS, world.servers)

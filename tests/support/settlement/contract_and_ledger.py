@@ -34,7 +34,7 @@ class VaultTwin:
         self.owners = [bytes.fromhex(owner[2:]) for owner in self.web3.eth.accounts]
         token = self._deploy({"data": AGREEING_CODE})
         factory = self.web3.eth.contract(abi=artefact["abi"], bytecode=artefact["bytecode"])
-        signers = [self.web3.to_checksum_address(address(key)) for key in KEYS]
+        signers = [Web3.to_checksum_address(address(key)) for key in KEYS]
         fee_owner = self.web3.eth.accounts[0]
         terms = (token, fee_owner, fee_owner, 1, 10**12, THRESHOLD, signers)
         vault = self._deploy(factory.constructor(*terms).build_transaction({"from": fee_owner}))

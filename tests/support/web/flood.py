@@ -56,7 +56,7 @@ def flood(url: str) -> Iterator[Future[Answer]]:
 
 
 async def _get(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, path: str) -> Answer:
-    writer.write(f"GET {path} HTTP/1.1\r\n\r\n".encode())
+    writer.write(f"GET {path} HTTP/1.1\r\nHost: exchange\r\n\r\n".encode())
     first, *lines = (await reader.readuntil(b"\r\n\r\n")).decode().strip().split("\r\n")
     headers = {name.lower(): value for name, _, value in (one.partition(": ") for one in lines)}
     content = await reader.readexactly(int(headers["content-length"]))

@@ -55,4 +55,4 @@ class WalletApp(StrictWallet):
             transaction |= {"to": self.address, "data": "0x"}
         mined = Account.sign_transaction(transaction, self._key.secret)
         self.forward("eth_sendRawTransaction", [Web3.to_hex(mined.raw_transaction)])
-        return Web3.to_hex(first.hash)
+        return str(Web3.to_hex(first.hash))

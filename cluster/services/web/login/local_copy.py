@@ -15,7 +15,8 @@ from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA, now_m
 from quorumbook.cluster.services.web.login.tables import (
     LOGIN_SECONDS,
     LOGINS,
-    Permission,
+    ApiKey,
+    Login,
     Table,
     batches,
 )
@@ -58,29 +59,35 @@ class LocalCopy:
         if not self.is_durable:
             self._temporary.cleanup()
 
-    def find(self, table: Table[Permission], names: Sequence[str]) -> list[Permission]:
+    def find[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], names: Sequence[str]
+    ) -> list[Permission]:
         """Return the rows with these names; those on the list of ends have their end."""
         with self._database.transaction(read_only=True) as transaction:
             return _with_ends(transaction, table, table.find(transaction, names))
 
-    def select(
+    def select[Permission: (ApiKey, Login)](
         self, table: Table[Permission], condition: str, values: Sequence[object]
     ) -> list[Permission]:
         """Do the same for the rows for which a condition holds."""
         with self._database.transaction(read_only=True) as transaction:
             return _with_ends(transaction, table, table.select(transaction, condition, values))
 
-    def with_ends(self, table: Table[Permission], rows: list[Permission]) -> list[Permission]:
+    def with_ends[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], rows: list[Permission]
+    ) -> list[Permission]:
         """Return rows of the database, with the ends that it does not know."""
         with self._database.transaction(read_only=True) as transaction:
             return _with_ends(transaction, table, rows)
 
-    def add(self, table: Table[Permission], rows: Sequence[Permission]) -> None:
+    def add[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], rows: Sequence[Permission]
+    ) -> None:
         """Keep rows that the copy does not have yet."""
         with self._database.transaction() as transaction:
             _add(transaction, table, rows)
 
-    def replace(
+    def replace[Permission: (ApiKey, Login)](
         self, table: Table[Permission], buckets: Sequence[str], rows: Sequence[Permission]
     ) -> None:
         """Replace all rows of some buckets."""
@@ -89,7 +96,7 @@ class LocalCopy:
             transaction.execute(f"DELETE FROM {table.name} WHERE {condition}", buckets)  # noqa: S608 - names from the program
             _add(transaction, table, rows)
 
-    def update(
+    def update[Permission: (ApiKey, Login)](
         self, table: Table[Permission], names: Sequence[str], rows: Sequence[Permission]
     ) -> None:
         """Replace the rows with some names. A name without a row is deleted."""
@@ -98,17 +105,21 @@ class LocalCopy:
             transaction.execute_many(statement, [(name,) for name in names])
             _add(transaction, table, rows)
 
-    def checksums(self, table: Table[Permission]) -> dict[str, Row]:
+    def checksums[Permission: (ApiKey, Login)](self, table: Table[Permission]) -> dict[str, Row]:
         """Return the checksums of the buckets."""
         with self._database.transaction(read_only=True) as transaction:
             return table.checksums(transaction)
 
-    def end(self, table: Table[Permission], names: Sequence[str]) -> None:
+    def end[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], names: Sequence[str]
+    ) -> None:
         """Put names on the list of ends."""
         with self._database.transaction() as transaction:
             _note_ends(transaction, table, names)
 
-    def unreported_ends(self, table: Table[Permission], since: int) -> list[str]:
+    def unreported_ends[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], since: int
+    ) -> list[str]:
         """Return the ends noted since a time, in ms, that the database does not have."""
         with self._database.transaction(read_only=True) as transaction:
             rows = transaction.rows(
@@ -134,12 +145,16 @@ class LocalCopy:
             )
 
 
-def _add(transaction: Transaction, table: Table[Permission], rows: Sequence[Permission]) -> None:
+def _add[Permission: (ApiKey, Login)](
+    transaction: Transaction, table: Table[Permission], rows: Sequence[Permission]
+) -> None:
     transaction.execute_many(f"{table.insertion} ON CONFLICT DO NOTHING", rows)
     _note_ends(transaction, table, [row[0] for row in rows if row[-1]])
 
 
-def _note_ends(transaction: Transaction, table: Table[Permission], names: Sequence[str]) -> None:
+def _note_ends[Permission: (ApiKey, Login)](
+    transaction: Transaction, table: Table[Permission], names: Sequence[str]
+) -> None:
     at = now_ms()
     transaction.execute_many(
         "INSERT INTO ended VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
@@ -147,7 +162,7 @@ def _note_ends(transaction: Transaction, table: Table[Permission], names: Sequen
     )
 
 
-def _with_ends(
+def _with_ends[Permission: (ApiKey, Login)](
     transaction: Transaction, table: Table[Permission], rows: list[Permission]
 ) -> list[Permission]:
     ends = _ends(transaction, table.name, [one[0] for one in rows])

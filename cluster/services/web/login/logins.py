@@ -38,7 +38,6 @@ from quorumbook.cluster.services.web.login.tables import (
     LOGINS,
     ApiKey,
     Login,
-    Permission,
     Table,
     slot_of,
 )
@@ -337,7 +336,7 @@ class Logins:
         except TimeoutError as error:
             raise refused("unavailable", "the owners of API keys are not known yet") from error
 
-    async def _end(self, table: Table[Permission], name: str) -> None:
+    async def _end[Permission: (ApiKey, Login)](self, table: Table[Permission], name: str) -> None:
         try:
             await self._permissions.end(table, [name])
         except DatabaseError as error:

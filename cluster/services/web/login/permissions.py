@@ -24,7 +24,7 @@ from quorumbook.cluster.services.web.login.tables import (
     KEYS,
     LOGINS,
     ApiKey,
-    Permission,
+    Login,
     Table,
     remove_old_logins,
 )
@@ -91,7 +91,9 @@ class Permissions:
             threads.shutdown(wait=False, cancel_futures=True)
         self._copy.close()
 
-    async def find(self, table: Table[Permission], name: str) -> Permission | None:
+    async def find[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], name: str
+    ) -> Permission | None:
         """Return a key or a login. Raises DatabaseError if only the database could know it."""
         kept = self._find_in_copy(table, name)
         if kept and not self.copy_failure:
@@ -106,7 +108,9 @@ class Permissions:
             await self._in_copy(lambda: self._copy.add(table, found))
         return found[0] if found else None
 
-    def _find_in_copy(self, table: Table[Permission], name: str) -> list[Permission]:
+    def _find_in_copy[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], name: str
+    ) -> list[Permission]:
         """Read the copy in this thread: it takes some 50 µs, and busy keys are remembered."""
         now = time.monotonic()
         if now - self._recent_since > _RECENT_SECONDS:
@@ -117,7 +121,9 @@ class Permissions:
                 rows = self._recent[table.name, name] = self._copy.find(table, [name])
         return rows
 
-    async def find_all(self, table: Table[Permission], names: Sequence[str]) -> list[Permission]:
+    async def find_all[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], names: Sequence[str]
+    ) -> list[Permission]:
         """Return those of many keys or logins that exist. Raises DatabaseError."""
         kept = None
         if not self.copy_failure or self._store.failure:
@@ -137,7 +143,7 @@ class Permissions:
             keys = self._copy.select(KEYS, condition, (account,))
         return [one for one in keys if not one.revoked_at]
 
-    async def add(
+    async def add[Permission: (ApiKey, Login)](
         self,
         table: Table[Permission],
         row: Permission,
@@ -155,7 +161,9 @@ class Permissions:
         await self._store.write(insert)
         await self._in_copy(lambda: self._copy.add(table, [row]))
 
-    async def end(self, table: Table[Permission], names: Sequence[str]) -> None:
+    async def end[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], names: Sequence[str]
+    ) -> None:
         """End keys or logins.
 
         Raises DatabaseError if other machines cannot be told now. This one then tells them later.
@@ -243,7 +251,7 @@ class Permissions:
         if is_full:
             self._all_compared_at = began
 
-    def _keep(
+    def _keep[Permission: (ApiKey, Login)](
         self, table: Table[Permission], names: list[str], rows: list[Permission]
     ) -> list[str]:
         """Copy the rows with some names; return those that have ended only here."""
@@ -254,7 +262,7 @@ class Permissions:
             valid = [row for row in rows if not row[-1]]
             return [row[0] for row in self._copy.with_ends(table, valid) if row[-1]]
 
-    def _pull_buckets(self, table: Table[Permission]) -> None:
+    def _pull_buckets[Permission: (ApiKey, Login)](self, table: Table[Permission]) -> None:
         """Copy the buckets whose checksums differ; at the start, all."""
         database = self._store.database
         is_first = not self._all_compared_at
@@ -273,7 +281,9 @@ class Permissions:
             with _copy_errors():
                 self._copy.replace(table, buckets, rows)
 
-    def _push(self, table: Table[Permission], revived: list[str], since: int) -> None:
+    def _push[Permission: (ApiKey, Login)](
+        self, table: Table[Permission], revived: list[str], since: int
+    ) -> None:
         with _copy_errors():
             names = sorted({*revived, *self._copy.unreported_ends(table, since)})
         if not names:
@@ -285,7 +295,7 @@ class Permissions:
         if count:
             _log.info("ends_reported", table=table.name, count=count)
 
-    async def _read(
+    async def _read[Permission: (ApiKey, Login)](
         self, table: Table[Permission], work: Callable[[Transaction], list[Permission]]
     ) -> list[Permission]:
         rows: list[Permission] = await self._store.read(work)

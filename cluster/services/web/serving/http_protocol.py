@@ -137,7 +137,7 @@ class WebProtocol(HttpToolsProtocol):
         self._input.end()
         super().connection_lost(exc)
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes) -> None:  # type: ignore[override] # transports give bytes
         """Parse what has come, within the limits."""
         if self._is_refused:
             return
@@ -203,6 +203,10 @@ class WebProtocol(HttpToolsProtocol):
         if len(self.url) > ESCAPES_MAX and self.url.partition(b"?")[0].count(b"%") > ESCAPES_MAX:
             raise Problem(414, "address_too_long", f"a path has up to {ESCAPES_MAX} escaped bytes")
         parser, path, headers = self.parser, self.sockets.fast_path, combine(self.headers)
+        hosts = [name for name, _ in self.headers].count(b"host")
+        if hosts > 1 or (not hosts and parser.get_http_version() == "1.1"):
+            # uvicorn checks this too, but it sees neither the fast path nor WebSockets.
+            raise Problem(400, "http_invalid", "a request needs exactly one Host header")
         if self._is_proxy or self._slot.is_in_reserve:
             self._count_request(headers)
         self._in_head = False

@@ -334,11 +334,12 @@ def test_agent_budget_changes_only_the_given_options() -> None:
     """A list replaces the allowed set, 0 means all markets, and `never` means no expiry."""
     nothing: dict[str, Any] = {"window": None, "expires": None, "spend": None}
     nothing |= {"types": (), "markets": (), "events": ()}
-    lists = {"types": ("gtc", "ioc"), "markets": (3,), "events": (2,)}
-    ever = {"expires": 0, "markets": (0,)}
+    lists: dict[str, Any] = {"types": ("gtc", "ioc"), "markets": (3,), "events": (2,)}
+    ever: dict[str, Any] = {"expires": 0, "markets": (0,)}
 
     assert changes_of(**nothing) == {}
     assert changes_of(**nothing | lists) == {"times_in_force": 6, "allowed": (3, (1 << 30) + 2)}
     assert changes_of(**nothing | ever) == {"expiry_ns": Budget().expiry_ns, "allowed": ()}
+    ever["markets"] = (0, 1)
     with pytest.raises(click.UsageError):
-        changes_of(**nothing | {"markets": (0, 1)})
+        changes_of(**nothing | ever)

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 from nacl.signing import SigningKey
+from web3 import Web3
 
 from quorumbook.cluster.operations.launch import operator_folder, review
 from quorumbook.cluster.operations.launch.approving import approve
@@ -302,7 +303,7 @@ def test_restore_needs_the_quorum_that_the_safes_have_stored(installed: Founders
 def test_vault_and_gas_are_paid_once(installed: Founders) -> None:
     agreement, eth = installed.letter("ben").agreement, installed.chain.web3.eth
     assert safe_of(installed, NODE).agreement == agreement
-    wallet = installed.chain.web3.to_checksum_address(agreement.keys["settler-1-wallet"])
+    wallet = Web3.to_checksum_address(agreement.keys["settler-1-wallet"])
     assert eth.get_balance(wallet) == 10**16
 
 

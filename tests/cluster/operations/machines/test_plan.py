@@ -110,7 +110,7 @@ def test_node_that_was_set_up_by_hand_takes_no_leaders_word_for_the_kind(tmp_pat
     machine.data.mkdir(parents=True)
     write_files(machine.data, {"node-1/cluster.key": b"", "node-1/genesis.bin": b""})
     fields: dict[str, Any] = {name: [] for name in Change.__struct_fields__}
-    change = Change(**fields | {"hosts": ["10.0.0.1"]})
+    change = structs.replace(Change(**fields), hosts=["10.0.0.1"])
     text = f'{PLAY}[hosts]\nnodes = ["10.0.0.1", "10.0.0.2", "10.0.0.3"]'
     proposal = structs.replace(proposal_of(text), planned=change)
     with pytest.raises(RefusedError, match="is for play money"):
