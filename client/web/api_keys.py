@@ -1,5 +1,7 @@
 """Makes an API key with a budget from a wallet. Nothing is signed that was not asked for."""
 
+from __future__ import annotations  # `inspect.signature` would look for Wallet, which is optional.
+
 import time
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final

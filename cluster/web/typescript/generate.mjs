@@ -1,11 +1,12 @@
 // Writes src/schema.ts from the server's OpenAPI document. With --check it fails if that file is out of date.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import openapiTS, { astToString } from 'openapi-typescript';
 import { format, resolveConfig } from 'prettier';
 
 const FILE = 'src/schema.ts';
-const PYTHON = process.env.PYTHON ?? '../../../.venv/bin/python';
+const PYTHON = process.env.PYTHON ?? resolve('../../../.venv/bin/python');
 const PROGRAM = `
 import json
 from quorumbook.cluster.services.web.app import OPERATIONS

@@ -59,8 +59,9 @@ def quorumbook(*words: str | Path, python: str | Path = sys.executable) -> str:
 def python_for_service(folder: Path) -> str:
     """Return an interpreter with which the service's user can run this checkout, or skip."""
     choices = [sys.executable]
-    system = Path(f"/usr/bin/python3.{sys.version_info.minor}")
-    if system.exists():  # Ours may be in root's home.
+    public = os.pathsep.join(one for one in os.get_exec_path() if not one.startswith("/root/"))
+    system = shutil.which(f"python3.{sys.version_info.minor}", path=public)
+    if system:  # Ours may be in root's home.
         subprocess.run([system, "-m", "venv", "--without-pip", folder], check=True)
         (packages,) = folder.glob("lib/*/site-packages")
         ours = sysconfig.get_path("purelib")

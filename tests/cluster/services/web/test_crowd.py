@@ -6,6 +6,7 @@ import secrets
 import signal
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager
+from pathlib import Path
 from random import Random
 from typing import Any, Final, cast
 
@@ -62,6 +63,8 @@ class Site:
         process = self.exchange.process(program, number).pid
         os.kill(process, signal.SIGSTOP)
         try:
+            # Until it has stopped, its `epoll_wait` can still return with only the first request.
+            wait_until(lambda: "State:\tT" in Path(f"/proc/{process}/status").read_text())
             yield
         finally:
             os.kill(process, signal.SIGCONT)

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from decimal import Decimal
 from typing import Annotated, Any, get_args, get_origin
+from uuid import uuid4
 
 import msgspec
 import pytest
@@ -64,10 +65,11 @@ class Victim:
             (item,) = get_args(kind)
             return ["1" if item is str else self.body(operation, item, slot)]
         names = {one.encode_name: one for one in msgspec.structs.fields(kind)}
+        if "idempotency_key" in names:
+            return {"idempotency_key": uuid4().hex, "order": self.bad_order(operation)}
         if "order" in names or "side" in names:
             return self.bad_order(operation)
         wanted = {
-            "orders": [self.bad_order(operation)],
             "order_ids": ["1"],
             "markets": [self.market],
             "price": "0.99",
@@ -78,6 +80,8 @@ class Victim:
             "scopes": ["trade"],
             "public_key": "ab" * 32,
         }
+        if "orders" in names:
+            wanted["orders"] = self.body(operation, names["orders"].type, slot)
         if "approval" in names:
             return {"approval": self.unsigned_approval()}
         required = {name: "1" for name, one in names.items() if one.required}
