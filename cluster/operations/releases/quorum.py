@@ -20,7 +20,7 @@ from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.own_key import chosen_key
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
-from quorumbook.cluster.runtime.venue.keys_by_node import ask_each_node
+from quorumbook.cluster.runtime.venue.each_node import ask_each_node
 from quorumbook.config.durable_files import write_whole
 from quorumbook.node.domain.terms import Role
 

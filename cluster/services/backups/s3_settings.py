@@ -34,13 +34,13 @@ _PORTABLE: Final = (
     _VIRTUAL_HOSTS,
     *_PASSED_ON,
 )
-_AUTHORITIES: Final = {
-    "AWS_CA_BUNDLE": "AWS_CA_BUNDLE",
-    "REQUESTS_CA_BUNDLE": "AWS_CA_BUNDLE",
-    "CURL_CA_BUNDLE": "AWS_CA_BUNDLE",
-    "SSL_CERT_FILE": "SSL_CERT_FILE",
-    "SSL_CERT_DIR": "SSL_CERT_FILE",
-}
+_AUTHORITIES: Final = (
+    "AWS_CA_BUNDLE",
+    "REQUESTS_CA_BUNDLE",
+    "CURL_CA_BUNDLE",
+    "SSL_CERT_FILE",
+    "SSL_CERT_DIR",
+)
 """The variables that name certificates, each with the one that does the same with one file."""
 _YES: Final = frozenset({"1", "true", "yes", "y", "on"})
 _NO: Final = frozenset({"", "0", "false", "no", "n", "off"})
@@ -85,10 +85,6 @@ class S3Settings:
     def portable_variables(self) -> dict[str, str]:
         """Return the variables that are set, and mean the same on another machine."""
         return {name: value for name in _PORTABLE if (value := self._value(name))}
-
-    def authority_variables(self) -> list[str]:
-        """Return the variables that must name a file with `authorities` on another machine."""
-        return sorted({other for name, other in _AUTHORITIES.items() if self._value(name)})
 
     def authorities(self) -> bytes:
         """Return the certificates that the variables name, without any key. Raises StoreError."""

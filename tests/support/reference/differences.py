@@ -45,6 +45,8 @@ class Differences:
     """Higher limits of the web processes, as under [rates]."""
     parlays: Mapping[str, object] = field(default_factory=dict)
     """The table [parlays]. The maker then runs beside a resolver, and its house is funded."""
+    webhooks: Mapping[str, object] = field(default_factory=dict)
+    """The table [webhooks]."""
     passkeys: bool = False
     named_outcomes: bool = True
     """False for a benchmark that also runs the programs of release 0.7, which lack the setting."""

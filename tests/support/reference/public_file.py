@@ -58,6 +58,7 @@ def with_differences(file: ExchangeFile, differences: Differences) -> ExchangeFi
         passkeys=differences.passkeys,
         named_outcomes=differences.named_outcomes,
         parlays=dict(differences.parlays),
+        webhooks=dict(differences.webhooks),
         hosts=structs.replace(
             file.hosts,
             database_url=differences.database[0],

@@ -16,7 +16,7 @@ from quorumbook.cluster.runtime.local.deployment import CLUSTER_KEY_SIZE, open_d
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
-from quorumbook.cluster.runtime.venue.keys_by_node import ask_each_node
+from quorumbook.cluster.runtime.venue.each_node import ask_each_node
 from quorumbook.node.member_frames import MembersChange
 from quorumbook.node.membership.member_list import Address, Membership
 from quorumbook.node.membership.requests import Change, ChangeRefusedError

@@ -7,7 +7,7 @@ later commands, so owners wait here instead, where the order can still change.
 import asyncio
 import time
 from collections import OrderedDict, deque
-from collections.abc import Awaitable, Callable, Hashable, Sequence
+from collections.abc import Callable, Hashable
 from typing import Final
 
 from quorumbook.client import NotConnectedError
@@ -94,25 +94,6 @@ class CommandQueue:
         sent, deadline = self._answered + self._total, time.monotonic() + _REPLIES_SECONDS
         while owner in self._in_flight and self._answered < sent and time.monotonic() < deadline:  # noqa: ASYNC110 - an event would cost every reply
             await asyncio.sleep(0.002)
-
-    async def send_in_parts[Item, Reply](
-        self,
-        owner: Hashable,
-        items: Sequence[Item],
-        send: Callable[[Sequence[Item]], Awaitable[list[Reply]]],
-        *,
-        is_cancel: bool = False,
-    ) -> list[Reply]:
-        """Return the replies to one command for each item. Raises what `enter` and `send` raise."""
-        replies: list[Reply] = []
-        for begin in range(0, len(items), PART_SIZE):
-            some = items[begin : begin + PART_SIZE]
-            await self.enter(owner, len(some), is_cancel=is_cancel)
-            try:
-                replies += await send(some)
-            finally:
-                self.leave(owner, len(some))
-        return replies
 
     def _start_waiting(self, changed: Hashable) -> None:
         self._note_if_ready(changed)

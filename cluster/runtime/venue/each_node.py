@@ -1,4 +1,4 @@
-"""Asks each node for the keys with a role, where one node's answer must not decide."""
+"""Asks each node, where one node's answer must not decide."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -6,17 +6,11 @@ from pathlib import Path
 from typing import Final
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.runtime.venue.clients import OPERATOR, find_access
+from quorumbook.cluster.runtime.venue.clients import find_access
 
 _SECONDS: Final = 30
-
-
-def keys_at_each_node(data: Path, key: str = OPERATOR) -> list[list[KeyRecord]]:
-    """Return the keys with a role, as each node knows them. Raises as `ask_each_node`."""
-    return ask_each_node(data, key, lambda client: client.queries.keys(linearizable=False))
 
 
 def ask_each_node[T](data: Path, key: str, query: Callable[[Client], Awaitable[T]]) -> list[T]:
