@@ -6,6 +6,7 @@ callgrind (Debian's `valgrind`): the same on a busy machine as on a quiet one. C
 not in it.
 """
 
+import gc
 import json
 import os
 import re
@@ -273,6 +274,7 @@ def count(names: list[str]) -> dict[str, int]:
 
 def _instructions(name: str, folder: Path) -> int:
     """Apply a rule's pairs; return what callgrind counted, in a numbered file for each group."""
+    gc.disable()  # Otherwise chance would decide which rule pays for a collection.
     _apply_pairs(RULES[name])
     last = len(list(folder.glob(f"{GROUP_FILE}.*")))
     first = last - PAIRS // GROUP_PAIRS + 1

@@ -110,7 +110,9 @@ class EventWriter:
         write_i64_le(out, order.leaves)
         write_i64_le(out, fill_id)
         write_i64_le(out, fee)
-        limit: i64 = order.price if rules >= since.FILLS_NAME_THE_LIMIT else 0
+        limit: i64 = 0
+        if rules >= since.FILLS_NAME_THE_LIMIT:  # mypyc would box a conditional expression.
+            limit = order.price
         write_pair(out, i64(order.intent) | limit << 16, liquidity)
 
     def order_reduced(self, order: Order, lots: i64) -> None:
