@@ -111,7 +111,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         server = Terminal(exchange.machines[exchange.file.hosts.recorder].data)
         (folder / "secret").write_text(server("webhooks", "secret", "backend")["secret"])
         (received := folder / "received").touch()
-        words = [sys.executable, "-m", receiver.__name__, str(port), folder / "secret", received]
+        words = (sys.executable, "-m", receiver.__name__, str(port), folder / "secret", received)
         ending.callback(ending.enter_context(subprocess.Popen(words)).kill)
         exchange.add_trader("alice", 1_000 * USDC)
         yield Site(exchange, match, received)
