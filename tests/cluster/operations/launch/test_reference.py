@@ -75,6 +75,7 @@ def test_each_choice_changes_only_its_own_key(tmp_path: Path) -> None:
         "limits": ({"rate_refill": 2_000}, {"limits.rate_refill"}),
         "rates": ({"reads": 200}, {"rates.reads"}),
         "parlays": ({"cash": 9}, {"parlays.cash", "hosts.maker"}),
+        "webhooks": ({"large_fill": 5}, {"webhooks.large_fill"}),
         "passkeys": (True, {"passkeys"}),
         "named_outcomes": (False, {"named_outcomes"}),
         "database": (("postgresql://owner@db.example/exchange", "-"), {"hosts.database_url"}),
