@@ -1,8 +1,8 @@
 """Events that memory has no room for any more: on disk, within a bound, for those who come late.
 
 They are no part of the state. What is torn, damaged or missing is refused to readers and harms
-nothing else, so nobody waits for this disk and nothing here is synced: a process may die at any
-time, and a loss of power may cost the past.
+nothing else, so only readers wait for this disk and nothing here is synced: a process may die at
+any time, and a loss of power may cost the past.
 
 A file holds blocks, each with the events of a run of log entries, as they are; the next one goes on
 where it ends. A snapshot ends a block, too, because behind a restart memory begins there.
@@ -255,6 +255,7 @@ class EventArchive:
 
         It may be nothing yet. None if the events after `after` are not stored.
         """
+        await self._until_written(after + 1)
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._reader, self._read, after, choose)
 
@@ -263,8 +264,19 @@ class EventArchive:
 
         Or how far it has looked, and False. None when there is nothing before `before`.
         """
+        await self._until_written(before)
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._reader, self._find, before, is_early)
+
+    async def _until_written(self, index: int) -> None:
+        """Wait for the writer if it may still have the entry at `index`.
+
+        On a slow disk, memory drops events before they are written. They are late, not lost.
+        """
+        with self._lock:
+            written = self._blocks[-1].last if self._blocks else 0
+        if index > written:
+            await asyncio.get_running_loop().run_in_executor(self._writer, lambda: None)
 
     def _read(self, after: int, choose: Choose) -> tuple[int, bytes] | None:
         scanned = 0

@@ -183,6 +183,33 @@ def test_slow_disk_drops_archived_events_without_blocking(tmp_path: Path) -> Non
     archive.close()
 
 
+@pytest.mark.parametrize("written", [0, 300])
+def test_readers_wait_for_events_that_have_left_memory_but_not_reached_the_disk(
+    tmp_path: Path, written: int
+) -> None:
+    journal = opened(tmp_path / "events", 0)
+    fill(journal, written)
+    archive, slow = archive_of(journal), threading.Event()
+    archive._writer.submit(slow.wait)
+    fill(journal, 2_000)
+
+    async def read_and_find() -> None:
+        reading = asyncio.create_task(archive.read(1_000, choose))
+        finding = asyncio.create_task(archive.find(1_000, lambda _: True))
+        await asyncio.sleep(0)
+        # A reader that did not wait would have its answer after this.
+        await asyncio.wrap_future(archive._reader.submit(lambda: None))
+        slow.set()
+        read, found = await reading, await finding
+        assert read is not None
+        assert read[1] == expected(1_000, read[0])
+        assert found is not None
+        assert found[0] < 1_000
+
+    asyncio.run(read_and_find())
+    archive.close()
+
+
 def test_disk_error_disables_the_archive_but_not_the_journal(tmp_path: Path) -> None:
     journal = opened(tmp_path / "events", 0)
     (tmp_path / "events").rmdir()
