@@ -13,7 +13,7 @@ ROOT = FOLDER.parent
     "pages",
     [
         ["security.md", "compromised-machines.md"],
-        ["audit.md"],
+        ["audit.md", "vault-accounting.md"],
         ["../operate/old-vaults.md"],
     ],
 )
