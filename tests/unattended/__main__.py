@@ -38,7 +38,7 @@ def _options() -> argparse.Namespace:
     add("--interval", type=minutes, default=all_in_an_hour, help="minutes between two events")
     add("--events", nargs="*", choices=EVENTS, default=[*EVENTS], metavar="EVENT", help="in order")
     add("--patience", type=minutes, default="35", help="minutes for the last payments and alerts")
-    add("--late-limit", type=int, default=1_000, help="USDC; see signed-commands.md")
+    add("--late-limit", type=int, default=1_000, help="USDC; see docs/operate/keys.md")
     add("--folder", type=Path, default=".soak", help="gets a folder with the report")
     return parser.parse_args()
 
