@@ -76,7 +76,10 @@ class Timing(Struct, frozen=True, forbid_unknown_fields=True):
     catch_up_ms: Annotated[int, Meta(ge=100, le=600_000)] = 10_000
     """How long a learner must keep up with the leader before it becomes a voter."""
     spare_delay_ms: Annotated[int, Meta(ge=0, le=100)] = 0
-    """How long lone orders may wait for followers that a majority does not need; 0: not at all."""
+    """How long lone orders may wait for followers that a majority does not need; 0: not at all.
+
+    A value of 5 saves processor time if all nodes share a machine. Elsewhere it slows commits.
+    """
 
     def __post_init__(self) -> None:
         """Refuse timers under which a healthy leader would be deposed."""

@@ -447,7 +447,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The receiver {{ $labels.receiver }} of webhooks is {{ $value | humanizeDuration }} behind"
-          runbook_url: docs/operate/webhooks.md#when-a-receiver-is-behind
+          runbook_url: docs/operate/exports.md#when-a-receiver-is-behind
 
       - alert: QuorumbookWebhooksStopped
         expr: quorumbook_webhooks_healthy == 0
@@ -455,7 +455,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The sender of webhooks cannot read the history"
-          runbook_url: docs/operate/webhooks.md#when-the-sender-has-stopped
+          runbook_url: docs/operate/exports.md#when-the-sender-has-stopped
 
   - name: quorumbook-scheduler
     rules:

@@ -1,6 +1,6 @@
 """The way out of the vaults of versions 1 and 2, from the stored data of 0.1 and 0.2.
 
-It types the commands of "Move to another vault" in docs/operate/vault.md, and those
+It types the commands of "Move to another vault" in docs/operate/settlement.md, and those
 that `settlement move status` names for version 1. The amounts are read from the USDC contract.
 """
 

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.venue import clients
 from quorumbook.node.domain.limits import Limit
 
 _CHECK: Final = "real money"
-_STEPS: Final = "see docs/operate/upgrade.md#what-real-money-needs"
+_STEPS: Final = "see CHANGELOG.md#what-real-money-needs"
 
 
 def check_real_money(deployment: Deployment) -> Iterator[Finding]:
@@ -26,7 +26,7 @@ def check_real_money(deployment: Deployment) -> Iterator[Finding]:
     root = deployment.root
     if not deployment.is_spread:
         found = "one machine has all nodes and all signers' keys"
-        advice = "launch a new exchange, and move the vault: see docs/operate/vault.md"
+        advice = "launch a new exchange, and move the vault: see docs/operate/settlement.md"
         yield Finding(_CHECK, "error", found, advice)
     elif (root / "operator.key").exists():
         yield from _of_public_file(deployment)

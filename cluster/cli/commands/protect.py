@@ -49,7 +49,7 @@ def command(operators: int, *, signed_commands: bool, data: Path) -> Result:
     stop things. Everything else that touches money needs votes: see `quorumbook votes`.
 
     Without --signed-commands, a thief on any node's machine can still take everything. With it,
-    older programs can only read: see docs/operate/upgrade.md first. A stolen broker's key
+    older programs can only read: see CHANGELOG.md first. A stolen broker's key
     always takes the budgets that owners have approved.
 
     It needs a vault with two settlers or more. Check first that `quorumbook keys roles` lists only

@@ -172,7 +172,7 @@ CHAIN: Final = ProgramKind(
 SIGNER: Final = ProgramKind(
     name="signer",
     title="signer",
-    page="operate/vault.md",
+    page="operate/settlement.md",
     money="vault",
     command="settlement signer --socket /run/quorumbook-signer/socket "
     "--signer-key file:{data}/signer.key --record {data}/signed.db --json",
@@ -274,7 +274,7 @@ StateDirectoryMode=0700""",
 WEBHOOKS: Final = ProgramKind(
     name="webhooks",
     title="sender of webhooks",
-    page="operate/webhooks.md",
+    page="operate/exports.md",
     host_key="recorder",
     keys=(Key("webhooks", "server", "webhooks/webhooks.key"),),
     command=f"webhooks run {_SERVING}",

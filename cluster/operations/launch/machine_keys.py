@@ -147,7 +147,7 @@ def warn_of_other_signers(machine: Machine, person: Person) -> None:
         if settings.get("next_signer") or settings.get("signer") != SIGNER_SOCKET:
             person.warn(
                 f"{file} names another signer, and the safe gets only {machine.signer_key}. "
-                "Finish the rotation as docs/operate/vault.md says, and repeat this command"
+                "Finish the rotation as docs/operate/settlement.md says, and repeat this command"
             )
 
 

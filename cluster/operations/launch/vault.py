@@ -156,7 +156,7 @@ class VaultWork:
         if others and rotates:
             self._person.tell(f"{text.capitalize()}, so this change rotates them in.")
         elif others:
-            self._person.warn(f"{text}. Rotate the signers: docs/operate/vault.md")
+            self._person.warn(f"{text}. Rotate the signers: docs/operate/settlement.md")
 
 
 def _signers_in(vault: VaultReader, agreement: Agreement) -> tuple[int, list[str]]:

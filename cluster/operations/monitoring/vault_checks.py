@@ -8,7 +8,7 @@ from quorumbook.contracts import deploy
 
 NOT_CHECKED: Final = "not checked"
 _CHECK: Final = "vault"
-_MOVE: Final = "move to a new vault: docs/operate/vault.md#move-to-another-vault"
+_MOVE: Final = "move to a new vault: docs/operate/settlement.md#move-to-another-vault"
 _NO_FALLBACK_PRICES: Final = (
     "after a freeze, a market without a signed result pays half of its face value to each side",
     "sign the results of all open markets within 30 days of a freeze",

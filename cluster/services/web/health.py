@@ -39,7 +39,7 @@ _FORWARDED: Final = ("x-forwarded-for", "forwarded", "x-real-ip")
 
 
 def checks_of(services: Services) -> dict[str, bool]:
-    """Return which parts work, without asking any of them: see docs/operate/monitoring.md."""
+    """Return which parts work, without asking any of them: see docs/on-call/runbook.md."""
     permissions, block_list = services.permissions, services.admission.block_list
     return {
         "exchange": services.exchange.is_connected and not services.exchange.is_stalled,

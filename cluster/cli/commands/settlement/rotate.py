@@ -43,7 +43,7 @@ def rotate() -> None:
 
     Run the commands in this order: prepare, sign and announce (each operator), propose, and after a
     day of delay finish. The guardian may veto the new keys in between, and version 3 of the vault
-    needs `guardian approve`. See "Rotating keys" in docs/operate/vault.md.
+    needs `guardian approve`. See "Rotating keys" in docs/operate/settlement.md.
 
     Example: quorumbook settlement rotate status --config settler.toml
     """
