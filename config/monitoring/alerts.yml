@@ -527,7 +527,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The claimer cannot claim withdrawals"
-          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/rewards.md#when-withdrawals-do-not-arrive
 
       - alert: QuorumbookClaimBudgetLow
         expr: |
@@ -537,7 +537,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The claimer has used 80% of today's budget, or cannot pay for the withdrawals that wait"
-          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/rewards.md#when-withdrawals-do-not-arrive
 
       - alert: QuorumbookRelayBudgetLow
         expr: quorumbook_claimer_relays_left < 20
@@ -545,7 +545,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The relayer can pay for fewer than 20 more deposits and transfers today"
-          runbook_url: docs/markets/back-office.md#deposits-and-transfers-without-eth
+          runbook_url: docs/markets/rewards.md#deposits-and-transfers-without-eth
 
       - alert: QuorumbookClaimsLate
         expr: quorumbook_claimer_late_seconds > 600
@@ -553,7 +553,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "A withdrawal has been payable for over ten minutes, and is not paid"
-          runbook_url: docs/markets/back-office.md#when-withdrawals-do-not-arrive
+          runbook_url: docs/markets/rewards.md#when-withdrawals-do-not-arrive
 
   - name: quorumbook-granter
     rules:
@@ -636,7 +636,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The credits for the outside odds of {{ $labels.table }} last less than two days"
-          runbook_url: docs/markets/outside-odds.md#credits
+          runbook_url: docs/markets/market-maker.md#credits
 
       - alert: QuorumbookLeagueWithoutOdds
         expr: quorumbook_maker_league_without_odds == 1
@@ -644,7 +644,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The market maker has no usable odds for {{ $labels.league }}"
-          runbook_url: docs/markets/outside-odds.md#check-the-pairings
+          runbook_url: docs/markets/market-maker.md#check-the-pairings
 
       - alert: QuorumbookHouseFailing
         expr: quorumbook_maker_house_failing == 1
