@@ -2,8 +2,8 @@
 
 A false result can move all collateral of its pool, whichever outcome it is about. So a pool counts
 against the limit with all of it: when staff give a result, and again when that becomes final,
-because the other outcomes trade meanwhile. While it trades, every result counts anew: the same
-collateral may belong to other people by then. A closed pool counts once in any 24 hours.
+because the other outcomes trade meanwhile. Each elimination and the winner count anew: the same
+collateral may belong to other people by then. A correction counts once in any 24 hours.
 """
 
 from __future__ import annotations
@@ -111,7 +111,7 @@ def fits_limit(state: State, firsts: list[Market], *, is_new: bool) -> bool:
     for first in firsts:
         collateral = collateral_of_pool(first)
         has_money = has_money or collateral > 0
-        counted: i64 = 0 if is_new and trades_on(first) else counted_now(state, first)
+        counted: i64 = 0 if is_new and counts_anew(first) else counted_now(state, first)
         total += max(0, collateral - counted)
     return total <= state.staff.collateral or not has_money
 
@@ -129,14 +129,20 @@ def count_pool(state: State, first: Market) -> None:
     staff.decided.add(state.stamp_ns, own.counted)
 
 
-def trades_on(first: Market) -> bool:
-    """Return whether an exclusive event can have got new holders since its last result."""
-    return first.event.is_exclusive and any(market.is_alive for market in first.event.markets)
+def counts_anew(first: Market) -> bool:
+    """Return whether an exclusive event can have got new holders since its last result.
+
+    It can have traded and closed since then, unless that result, a winner or a void, has closed it.
+    """
+    return first.event.is_exclusive and not any(
+        market.resolution is not None and market.resolution.price != 0
+        for market in first.event.markets
+    )
 
 
 def begin_result(state: State, first: Market) -> None:
-    """Let a pool that still trades count anew. What it has counted so far stays in the total."""
-    if trades_on(first):
+    """Let a pool count anew, unless this corrects it. What it has counted stays in the total."""
+    if counts_anew(first):
         own = state.staff.markets[first.number]
         state.touch(own.page)
         own.counted = 0
@@ -154,7 +160,8 @@ def name_deciders(state: State, market: Market, key: i64, second_key: i64) -> No
 def admit_payout(state: State, market: Market) -> bool:
     """Count a result of staff whose window has ended; return False if it may not become final.
 
-    So stopping a stolen key, or the whole venue, also stops the results that wait.
+    So stopping a stolen key, the market or the whole venue also stops the results that wait.
+    A price above 0 decides about every outcome of an exclusive event, so stopping any will do.
     """
     own = state.staff.markets.get(market.number)
     if own is None or own.key == 0:
@@ -163,7 +170,12 @@ def admit_payout(state: State, market: Market) -> bool:
         key = state.key(number)
         if key is None or not key.counts_for_quorum:
             return False
-    if is_venue_held(state) or not fits_limit(state, [market.first_of_pool()], is_new=False):
+    resolution = market.resolution
+    assert resolution is not None
+    for decided in [market] if resolution.price == 0 else market.pool():
+        if not decided.is_settled and is_with_operators(state, decided):
+            return False
+    if not fits_limit(state, [market.first_of_pool()], is_new=False):
         return False
     count_pool(state, market.first_of_pool())
     return True

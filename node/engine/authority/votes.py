@@ -116,8 +116,9 @@ def use_up(state: State, kind: i64, body: bytes, code: Code) -> None:
 
 def topic_of_vote(state: State, kind: i64, frame: bytes, offset: i64) -> i64:
     """Return the topic that is stored with a vote, so that later news can delete the vote."""
-    if kind == layout.DECIDE and state.rules_version >= since.DISPUTES_END_DECISION_VOTES:
-        market = state.market(i32_at(frame, offset + layout.PROPOSE_MARKET))
+    decides = kind == layout.DECIDE or kind == layout.MARKET_VOID
+    if decides and state.rules_version >= since.DISPUTES_END_DECISION_VOTES:
+        market = state.market(i32_at(frame, offset + layout.COMMAND_BODY))
         return 0 if market is None else result_topic(market.event.number)
     return topic_of(kind, frame, offset)
 

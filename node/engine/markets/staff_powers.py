@@ -130,11 +130,18 @@ def check_together(state: State, kind: i64, frame: bytes, offset: i64) -> Code:
     if any(staff_limits.is_with_operators(state, market) for market in markets):
         return Code.LEFT_TO_OPERATORS
     code = check_command(state, kind, frame, offset)
-    if code is Code.OK and (kind == layout.EVENT_PROPOSE or kind == layout.MARKETS_PROPOSE):
+    if code is Code.OK and gives_result(kind, frame, offset):
         firsts = [event.markets[0]] if event.is_exclusive else markets
         fits = staff_limits.fits_limit(state, firsts, is_new=True)
         return Code.OK if fits else Code.STAFF_LIMIT_EXCEEDED
     return code
+
+
+def gives_result(kind: i64, frame: bytes, offset: i64) -> bool:
+    """Return whether a command can move collateral. One that only withdraws eliminations cannot."""
+    if kind == layout.MARKETS_PROPOSE:
+        return len(partial_results.proposed_numbers(frame, offset)) > 0
+    return kind == layout.EVENT_PROPOSE
 
 
 def markets_changed(

@@ -198,6 +198,34 @@ def test_correction_in_a_closed_event_does_not_count_again(venue: StaffedVenue) 
     assert [venue.together(winner(event, markets, place)) for place in (0, 1)] == [Code.OK] * 2
 
 
+@pytest.mark.parametrize("closes_in_window", [True, False])
+def test_winner_counts_anew_if_the_event_has_closed_since_an_elimination(
+    venue: StaffedVenue, *, closes_in_window: bool
+) -> None:
+    """The collateral may belong to other people by then, as in an event that still trades."""
+    event, markets = venue.list_event(3)
+    venue.bet(markets[1], 60)
+    assert venue.together(s.MarketsPropose(event, (markets[0],))) == Code.OK
+    if not closes_in_window:
+        venue.pass_window()
+
+    assert venue.together(life.EventClose(event, markets[-1])) == Code.OK
+    venue.pass_window()
+
+    unsettled = [market for market in markets if not venue.is_paid(market)]
+    assert venue.together(winner(event, unsettled, 1)) == Code.STAFF_LIMIT_EXCEEDED
+
+
+def test_withdrawal_of_an_elimination_needs_no_room_in_the_limit(venue: StaffedVenue) -> None:
+    event, markets = venue.list_event(3)
+    venue.bet(markets[0], 60)
+    assert venue.together(s.MarketsPropose(event, (markets[0],))) == Code.OK
+
+    assert venue.together(s.MarketsPropose(event, withdrawn=(markets[0],))) == Code.OK
+
+    assert venue.state_of(markets[0]) == MarketState.OPEN
+
+
 def test_creator_funds_only_new_markets_that_staff_have_not_listed(venue: StaffedVenue) -> None:
     creator = venue.open_session(KEYS[Role.CREATOR])
     of_staff = venue.execute(life.EventCreateOnce(exclusive=0, key=1), venue.sam).result
@@ -461,3 +489,39 @@ def test_halt_of_the_whole_exchange_stops_new_and_waiting_results(
     assert venue.together(winner(*new)) == Code.LEFT_TO_OPERATORS
     venue.pass_window()
     assert venue.is_disputed(waiting[1][0])
+
+
+@pytest.mark.parametrize(
+    "halt",
+    [
+        c.MarketHalt(2),
+        a.Stop(0, Scope.MARKET, 2),
+        life.Pause(PauseScope.MARKET, 2, PauseLevel.HALTED),
+        life.Pause(PauseScope.EVENT, 2, PauseLevel.HALTED),
+    ],
+)
+def test_halt_of_a_market_by_a_stopper_stops_its_waiting_result(
+    venue: StaffedVenue, halt: c.Command
+) -> None:
+    assert venue.list_event(3) == (2, [2, 3, 4])
+    assert venue.together(s.MarketsPropose(2, (2,))) == Code.OK
+
+    venue.execute(halt, venue.stopper)
+
+    venue.pass_window()
+    assert venue.is_disputed(2)
+
+
+@pytest.mark.parametrize(
+    "result", [life.EventPropose(2, 4, 3, (0,)), life.EventPropose(2, 4, 3, voids=1)]
+)
+def test_stop_of_one_outcome_keeps_a_winner_or_a_void_from_paying_any(
+    venue: StaffedVenue, result: c.Command
+) -> None:
+    assert venue.list_event(3) == (2, [2, 3, 4])
+    assert venue.together(result) == Code.OK
+
+    venue.execute(a.Stop(0, Scope.MARKET, 4), venue.stopper)
+
+    venue.pass_window()
+    assert not any(map(venue.is_paid, (2, 3, 4)))

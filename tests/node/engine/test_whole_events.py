@@ -134,14 +134,16 @@ def test_vote_from_before_a_dispute_does_not_decide_it() -> None:
     restored.execute(result)  # Two votes after the dispute do decide it.
 
 
+@pytest.mark.parametrize("decision", [life.Decide(1, 10_000), c.MarketVoid(1)])
 @pytest.mark.parametrize(("rules", "code"), [(8, Code.OK), (9, Code.VOTES_MISSING)])
-def test_vote_to_decide_ends_when_a_stopper_takes_over_the_dispute(rules: int, code: Code) -> None:
+def test_vote_to_decide_ends_when_a_stopper_takes_over_the_dispute(
+    rules: int, code: Code, decision: c.Command
+) -> None:
     venue = protected(rules=rules, challenge_seconds=WINDOW)
     assert venue.agree(c.MarketClose(1)) == Code.OK
     assert venue.agree(life.Propose(1, 10_000)) == Code.OK
     resolver, stopper = (venue.open_session(KEYS[role]) for role in (Role.RESOLVER, Role.STOPPER))
     venue.execute(life.Dispute(1), resolver)
-    decision = life.Decide(1, 10_000)
     assert venue.code_of(decision) == Code.VOTES_MISSING
     restored = venue.restored()
 
