@@ -15,7 +15,12 @@ from quorumbook.cluster.operations.deploy.saved_file import FILES, UNFINISHED, r
 from quorumbook.cluster.operations.deploy.web import read_generated
 from quorumbook.cluster.operations.launch.safes import files_in, write_files
 from quorumbook.cluster.operations.machines import roles
-from quorumbook.cluster.operations.public_file.exchange_file import FILE
+from quorumbook.cluster.operations.machines.own_keys import SERVER_KEY, public_part
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    FILE,
+    ExchangeFile,
+    mistakes_error,
+)
 from quorumbook.cluster.runtime.local.addresses import in_use
 from quorumbook.cluster.runtime.local.deployment import (
     LOCAL_HOST,
@@ -23,6 +28,7 @@ from quorumbook.cluster.runtime.local.deployment import (
     Plan,
     holds_cluster,
     node_folders,
+    read_key,
 )
 from quorumbook.cluster.runtime.local.secret_files import make_folder
 from quorumbook.cluster.runtime.local.settings_files import (
@@ -34,10 +40,12 @@ from quorumbook.cluster.runtime.local.settings_files import (
 from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.backups.description import newest_description
+from quorumbook.cluster.services.backups.files import is_address
 from quorumbook.cluster.services.backups.store import Store, open_files
 from quorumbook.cluster.services.markets.programs import RECORD
 from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config import ConfigError, Endpoint, load_node
+from quorumbook.config.text_files import read_text
 from quorumbook.node.audit.archive import is_running
 
 _RESTORED: Final = "restored"
@@ -48,12 +56,14 @@ _TAKEN: Final = (
     "settler-*",
     "web-1/site",
     "history/address",
+    "web/permissions.db*",  # It lists the API keys that were revoked after the last backup.
     RECORD,
     "accepted-markets",
     webhook_settings.KEY,
     f"{webhook_settings.FOLDER}/queues.db*",
 )
 _OF_THE_OLD_FOLDER: Final = ("nodes", "status", "authorities")
+_SERVER_KEY_FILE: Final = "web/server.key"
 
 
 def require_one_machine(safe: Path, file: Path | None) -> None:
@@ -74,6 +84,42 @@ def require_one_machine(safe: Path, file: Path | None) -> None:
 
 def _had_servers(safe: Path) -> bool:
     return (safe / roles.FILE).exists()
+
+
+def file_in(safe: Path) -> ExchangeFile | None:
+    """Return the public file of the exchange in the copy of a folder, if `up` has run it."""
+    is_described = (holds_cluster(safe) or (safe / FILE).exists()) and not _had_servers(safe)
+    return read_saved(safe) if is_described else None
+
+
+def loss_of_api_keys(safe: Path, *, had_web: bool) -> str:
+    """Return why no API key would work after the restore, with the repair; "" if they will.
+
+    `had_web` is what the backups say. The safe may be older than the first web process.
+    """
+    file, origin = safe / _SERVER_KEY_FILE, "the old folder's web/server.key"
+    is_usable = file.exists() or not (had_web or (safe / "web-1").exists())
+    if _had_servers(safe):  # With `create --own-keys`, only the web machines had it.
+        origin = "the server.key from a web machine's folder `keys`"
+        known = roles.read_roles(safe).public(SERVER_KEY)
+        is_usable = file.exists() and known in {"", public_part("server", bytes(read_key(file)))}
+    if is_usable:
+        return ""
+    return (
+        f"{file} is {'not the key of this exchange' if file.exists() else 'missing'}, so ALL API "
+        f"KEYS WOULD END. To keep them, copy {origin} there, and repeat this command"
+    )
+
+
+def require_new_store(file: Path, backups: str, store: str) -> None:
+    """Raise DeploymentError if a file would send new backups to those that are being restored."""
+    new, old = (
+        place.rstrip("/") if is_address(place) else Path(place).resolve()
+        for place in (backups, store)
+    )
+    if backups and new == old:
+        reason = f'a restored exchange needs a new place, such as "{backups}-2"'
+        raise mistakes_error(read_text(file), str(file), [("backups", reason)])
 
 
 def store_in(safe: Path) -> str:

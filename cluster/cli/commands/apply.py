@@ -24,6 +24,7 @@ from quorumbook.cluster.cli.commands.options.leading import (
     anew_option,
     certificate_option,
     lead_here,
+    unfinished_error,
 )
 from quorumbook.cluster.cli.commands.options.questions import require_yes
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
@@ -33,12 +34,12 @@ from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.runtime.output.console import print_lines
-from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 
 if TYPE_CHECKING:
     from quorumbook.cluster.operations.launch.choosing import Procedures
     from quorumbook.cluster.operations.launch.leading import Request
 
+_FILE: Final = "exchange.toml"
 _WAIT_SECONDS: Final = 360
 """Enough for two runs of a machine's timer, and a web process's turn."""
 _WRITE_SAFES: Final = (
@@ -114,6 +115,10 @@ def command(  # noqa: PLR0913 - one for each option
 
     Example: quorumbook apply exchange.toml
     """
+    if file and file.resolve() == (data / _FILE).resolve():
+        raise click.ClickException(
+            f"{file} records what is in use. Undo your changes there, and edit a copy"
+        )
     if not (data / "agreement.json").exists():
         return _on_this_machine(file, data, plan=plan, yes=yes)
     from quorumbook.cluster.operations.launch.leading import Request
@@ -160,9 +165,11 @@ def _on_this_machine(file: Path | None, data: Path, *, plan: bool, yes: bool) ->
         )
     with mistakes_listed():
         refuse_joined_server(data)
-        open_deployment(data)
+        deployment = open_deployment(data)
         description = Description(plan_in(read_exchange(file, is_local=True)), file=file)
-        lines = Beside.of(description, data).differences(data) or ["The file changes nothing."]
+        beside = Beside.of(description, data)
+        lines = beside.differences(data) + beside.preview(deployment)
+        lines = lines or ["The file changes nothing."]
         if plan:
             return Result({"plan": lines}, *lines)
         print_lines(*lines, err=True)
@@ -189,7 +196,7 @@ class _Applying:
     ) -> None:
         self._file, self._operator, self._request = file, operator, request
         self._certificate, self._waits = certificate, waits
-        self._in_use = operator.data / "exchange.toml"
+        self._in_use = operator.data / _FILE
 
     def _chosen(self) -> tuple[Procedures, Request]:
         from quorumbook.cluster.operations.launch.choosing import Procedures, procedures_for
@@ -198,10 +205,6 @@ class _Applying:
             self._request,
             Procedures([], servers=False, servers_first=False, invites=False),
         )
-        if self._file and self._file.resolve() == self._in_use.resolve():
-            raise DeploymentError(
-                f"{self._file} records what is in use. Undo your changes there, and edit a copy"
-            )
         if self._file:
             chosen = procedures_for(self._file, self._operator.data)
         if chosen.repeats:
@@ -209,8 +212,8 @@ class _Applying:
                 "this is the file of an unfinished change, so its settings are not proposed again, "
                 "although they differ from the signed ones. Finish that change first"
             )
-        if request.is_for_running_exchange:  # In an emergency, the signed settings stay.
-            chosen = chosen._replace(settings=[], invites=False)
+        if request.is_for_running_exchange:  # The signed settings stay, and no import delays it.
+            chosen = chosen._replace(settings=[], invites=False, markets=None)
         return chosen, request._replace(changes=request.changes or chosen.servers)
 
     def plan(self) -> Result:
@@ -223,7 +226,18 @@ class _Applying:
         with suppress(NoChangeError):
             if request.is_for_running_exchange:
                 lines += plan_of(self._file or self._in_use, self._operator, request)
+        if not chosen.settings:  # New markets may need the new limits.
+            lines += self._preview(chosen)
         return Result({"plan": lines}, *lines or ["The file changes nothing."])
+
+    def _preview(self, chosen: Procedures) -> list[str]:
+        from quorumbook.cluster.operations.launch.agreed_markets import preview_markets
+        from quorumbook.cluster.operations.launch.operator_folder import own_files
+
+        if chosen.markets is None:
+            return []
+        with locked(data := self._operator.data):
+            return preview_markets(data, chosen.markets, own_files(data).agreement.proposal)
 
     def run(self, done: list[str]) -> Result:
         """Take each procedure, and then go on with what changes have left."""
@@ -244,9 +258,10 @@ class _Applying:
     def _lead(self, request: Request, chosen: Procedures) -> Result:
         from quorumbook.cluster.operations.launch import finishing, operator_folder
         from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
-        from quorumbook.cluster.operations.launch.changes.unfinished import CHECKED
 
         operator = self._operator
+        for line in self._preview(chosen):
+            operator.person.tell(line)
         try:
             if request.is_for_running_exchange:
                 lead_here(self._file or self._in_use, operator, request, self._certificate)
@@ -254,18 +269,11 @@ class _Applying:
             if not isinstance(error.__cause__, NoChangeError):
                 raise
             print_lines("No server changes.", err=True)
-        left = finishing.finish(operator)
+        left = finishing.finish(operator, self._file)
         if chosen.settings and chosen.servers_first:
             self.sign()
         if left and (request.changes or not request.replace):
-            print_lines(*(f"{name}: {text}" for name, text in left.items()), err=True)
-            people = ",".join(name for name in left if name not in CHECKED)
-            raise VotesMissingError(
-                f"the servers run as the file says, but the change is unfinished: {', '.join(left)}"
-                ". Repeat this command later"
-                + f", and add --done {people} once done"
-                * bool(people)
-            )
+            raise unfinished_error(left, "the change")
         return operators_result(operator_folder.own_files(operator.data).agreement, left)
 
     def sign(self, *, cancels: bool = False, keeps_servers: bool = False) -> Result:

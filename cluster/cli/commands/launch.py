@@ -14,8 +14,11 @@ from quorumbook.cluster.cli.commands.options.leading import (
     anew_option,
     certificate_option,
     lead_here,
+    unfinished_error,
 )
+from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.runtime.output.console import print_lines
 
 
 @click.command("launch", short_help="set up the exchange of a file on servers")
@@ -31,14 +34,21 @@ def command(
     """Launch the exchange that FILE describes, with real money or play money.
 
     It writes an invitation for each server and each other operator, and waits for their `join` and
-    `approve`. With play money on one server, run it there as root, and it does everything.
+    `approve`. With play money on one server, run it there as root, and it does everything. At
+    the end, it creates the markets of the markets file.
 
     Real money needs QUORUMBOOK_RPC, and a bucket needs its key in the AWS_ variables. You may stop
     the command at any time, and repeat it.
 
     Example: quorumbook launch exchange.toml
     """
+    from quorumbook.cluster.operations.launch.finishing import finish
     from quorumbook.cluster.operations.launch.leading import Request
 
     operator = operator_here(data, None, fingerprint)
-    return operators_result(lead_here(file, operator, Request(anew=anew), certificate))
+    result = operators_result(lead_here(file, operator, Request(anew=anew), certificate))
+    with failures_explained():
+        if left := finish(operator, file):
+            print_lines(*result.text, err=True)
+            raise unfinished_error(left, "the launch")
+    return result

@@ -104,7 +104,7 @@ def run(
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets = _with_signed_parlays(with_removed_rows(data, read_file_in_use(data, file)))
+        markets = _with_house(data, with_removed_rows(data, read_file_in_use(data, file)))
         wallet = wallet or wallet_file(data)
         owner, ledger = Wallet.load(wallet), ledger or wallet.with_suffix(".ledger.json")
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
@@ -118,14 +118,18 @@ def run(
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
 
 
-def _with_signed_parlays(markets: MarketsFile) -> MarketsFile:
-    """Add the table [parlays] of the public file, if this is a launched server that has one."""
+def _with_house(data: Path, markets: MarketsFile) -> MarketsFile:
+    """Add the table [parlays] of the public file, if these are the exchange's own markets."""
+    from quorumbook.cluster.operations.deploy.maker import house_in
+    from quorumbook.cluster.services.markets.accepted import is_accepted
     from quorumbook.cluster.services.markets.sports.parlay_settings import (
         SIGNED_FILE,
         parlay_settings,
     )
     from quorumbook.config.loading import read
 
+    if is_accepted(data, markets):  # By `up`. A launched server has the table in a file of its own.
+        return replace(markets, parlays=house_in(data) or markets.parlays)
     file = markets.path.with_name(SIGNED_FILE)
     try:
         return replace(markets, parlays=parlay_settings(read(file))) if file.exists() else markets

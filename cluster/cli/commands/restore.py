@@ -17,6 +17,7 @@ from quorumbook.cluster.cli.commands.options.backup_options import (
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.launch_options import (
     fingerprint_option,
+    mistakes_listed,
     older_settings_option,
     operator_here,
     operators_result,
@@ -26,12 +27,12 @@ from quorumbook.cluster.cli.commands.options.leading import (
     certificate_option,
     lead_here,
 )
+from quorumbook.cluster.cli.commands.options.questions import require_yes
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.releases.installed import own_release
 from quorumbook.cluster.runtime.local.folder_lock import locked
-from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 
 _AGREEMENT: Final = "agreement.json"
@@ -91,7 +92,12 @@ def command(
             raise click.UsageError("an exchange from `up` takes --to-index, --to-time and --from")
         if to_index and to_time is not None:
             raise click.UsageError("choose one of --to-index and --to-time")
-        with backup_failures_explained(), locked(data), scratch_folder(None) as scratch:
+        with (
+            backup_failures_explained(),
+            mistakes_listed(),
+            locked(data),
+            scratch_folder(None) as scratch,
+        ):
             return _on_this_machine(file, safes[0], store, (to_index, to_time), data, scratch)
     if store or to_time is not None:
         raise click.UsageError("after `launch`, FILE names the backups, and --to-index the point")
@@ -139,10 +145,13 @@ def _on_this_machine(
         restore_tables,
     )
     from quorumbook.cluster.operations import machine_restore
-    from quorumbook.cluster.operations.deploy.description import Description, plan_in
+    from quorumbook.cluster.operations.deploy.description import (
+        Description,
+        check_restored_file,
+        plan_in,
+    )
     from quorumbook.cluster.operations.deploy.saved_file import UNFINISHED
     from quorumbook.cluster.operations.deploy.starting import start_exchange
-    from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
     from quorumbook.cluster.services.backups.restore_point import read_point
 
     machine_restore.require_stopped(safe)
@@ -151,14 +160,18 @@ def _on_this_machine(
         store or machine_restore.store_in(safe),
         KeyChoice(None, unverified=False, data=data, secrets=safe),
     )
+    is_changed = file is not None
     file = file or machine_restore.lost_file(choice.open(store, restores=True)[0], safe, scratch)
-    exchange = read_exchange(file, is_local=True)
-    if exchange.backups == store:
-        raise DeploymentError(f"{file}: a restored exchange needs another place as `backups`")
+    exchange = check_restored_file(file, machine_restore.file_in(safe) if is_changed else None)
+    machine_restore.require_new_store(file, exchange.backups, store)
     plan, wish = plan_in(exchange), f"{safe.resolve()} {store} {point}"
     is_resumed = machine_restore.is_resumed(data, wish)
     machine_restore.require_unused(safe, plan)
     if not is_resumed:  # It refuses a folder whose nodes have run.
+        had_web = bool(exchange.hosts.web) and not is_changed
+        if loss := machine_restore.loss_of_api_keys(safe, had_web=had_web):
+            warn(loss)
+            require_yes("Is that key lost, and shall all API keys end?")
         restore_cluster(store, data, NewCluster(*point, safe, plan), None, choice)
         (data / UNFINISHED).write_text(wish)
     machine_restore.take_settings(safe, data, warn)

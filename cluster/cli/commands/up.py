@@ -18,6 +18,7 @@ from quorumbook.cluster.cli.commands.options.play_options import play_option, ur
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.cli.commands.reporting.result import Result
 from quorumbook.cluster.operations.deploy.autostart import pause_autostart, resume_autostart
+from quorumbook.cluster.operations.deploy.beside import Beside
 from quorumbook.cluster.operations.deploy.description import (
     ContradictionError,
     Description,
@@ -232,10 +233,13 @@ def command(  # noqa: PLR0913 - each option is an argument
             plan = replace(plan_in(read_exchange(file, is_local=True)), rules=rules)
         else:
             fields["backups"] = _chosen_backups(data, fields["backups"], fields["url"])
-        if holds_cluster(data):
-            _say_ignored(open_deployment(data))
+        description = Description(plan, settlement=settlement, **fields)
         try:
-            started = start_exchange(data, Description(plan, settlement=settlement, **fields))
+            if holds_cluster(data):
+                _say_ignored(open_deployment(data))
+                if file:
+                    _refuse_undoing(description, data)
+            started = start_exchange(data, description)
         except ContradictionError as error:
             raise click.UsageError(str(error)) from error
         resume_autostart(data)
@@ -251,6 +255,17 @@ def command(  # noqa: PLR0913 - each option is an argument
         _stay(started.deployment)
     if failure:
         raise click.ClickException(failure if detach else failures)
+
+
+def _refuse_undoing(description: Description, data: Path) -> None:
+    """Refuse a file that drops or alters a setting, such as the one from the first start."""
+    lines = Beside.of(description, data).differences(data)
+    if lost := [line.removeprefix("- ") for line in lines if line.startswith("- ")]:
+        raise click.ClickException(
+            f"{description.file} would undo these settings of the exchange in {data}: "
+            f"{'; '.join(lost)}. Leave the file out to start the exchange as it is, or change it "
+            "with `quorumbook apply`"
+        )
 
 
 def _chosen_backups(data: Path, store: str, url: str) -> str:

@@ -15,10 +15,12 @@ from quorumbook.cluster.operations.deploy.backups import change_store
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.history import choose_database, require_database
 from quorumbook.cluster.operations.deploy.kinds import Kind
-from quorumbook.cluster.operations.deploy.markets import run_markets
+from quorumbook.cluster.operations.deploy.maker import require_house_rules, require_possible_house
+from quorumbook.cluster.operations.deploy.markets import preview_import, run_markets
 from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.play import prepare_play, terms_lines
 from quorumbook.cluster.operations.deploy.programs import (
+    MAKER,
     MARKETS_FOLDERS,
     RECORDER,
     WEB,
@@ -33,20 +35,24 @@ from quorumbook.cluster.operations.deploy.saved_file import (
     saved_text,
     vault_terms,
     wants,
+    with_program,
 )
 from quorumbook.cluster.operations.deploy.settlement import settlement_names
 from quorumbook.cluster.operations.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.operations.deploy.web import remember_generated
 from quorumbook.cluster.operations.public_file.exchange_file import FILE, ExchangeFile
-from quorumbook.cluster.operations.public_file.named_files import read_named_files
+from quorumbook.cluster.operations.public_file.named_files import paths_in, read_named_files
 from quorumbook.cluster.runtime.local.deployment import Deployment, genesis_limits, holds_cluster
 from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.local.side_processes import found, lock_file, stop_side_processes
+from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import agree, protect_cluster
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.programs import RECORD, is_remembered, remembered_file
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.config.text_files import parse_toml
@@ -77,11 +83,17 @@ class Beside:
             raise DeploymentError(f"{root} is half restored: repeat `quorumbook restore`")
         is_new = not holds_cluster(root)
         before = new_file(description.plan) if is_new else read_saved(root)
-        description, file, named_files = description.resolved(before, is_new=is_new)
+        paths, copies = paths_in(before), read_named_files(root, before, {})
+        kept = {paths[setting]: content for setting, content in copies.items()}
+        description, file, named_files = description.resolved(before, kept, is_new=is_new)
         path = root / file.markets
         is_named = bool(description.markets or (description.file and not description.is_restored))
         is_named |= path != remembered_file(root)
         markets = read_markets_file(path) if file.markets and is_named else None
+        if before.hosts.recorder and (wants(file, RECORDER) or (markets and cash_needed(markets))):
+            file = with_program(file, RECORDER)  # A program that needs it has added this entry.
+        if description.file and not description.is_restored:
+            require_possible_house(description.file, file, markets)
         if is_new or description.is_restored:  # Its log has the file's limits, or later ones.
             before = structs.replace(before, limits=file.limits)
         return cls(description, before, file, named_files, markets, description.play)
@@ -104,6 +116,18 @@ class Beside:
             changed.append(f"{self.markets.path} is imported.")
         return changed
 
+    def preview(self, deployment: Deployment) -> list[str]:
+        """Return what the import of a changed markets file would do. Raises DeploymentError.
+
+        Only nodes that run can tell, and only if the markets do not depend on new limits.
+        """
+        root, markets = deployment.root, self.markets
+        if not markets or is_remembered(root, markets.record):
+            return []
+        has_leader = any(status and status.leader for status in poll_status(deployment).values())
+        can_tell = has_leader and self.file.limits == self.before.limits
+        return preview_import(root, markets) if can_tell else []
+
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
         is_first = wants(self.file, RECORDER) and not wants(self.before, RECORDER)
@@ -122,6 +146,8 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             replace(root / CURRENCY_FILE, self.play.encode())
+        if self.file.parlays and not self.before.parlays and not self.description.is_restored:
+            read(root, require_house_rules)
         self._set_limits(root)
         self._end_others(deployment)
         planned = processes_of_folder(self._save(deployment))
@@ -153,6 +179,8 @@ class Beside:
         for name in found(root, ended):
             stop_side_processes(root, [name])
             lock_file(root, name).unlink()  # Otherwise `status` would report it as stopped.
+        if file.parlays != self.before.parlays:
+            stop_side_processes(root, found(root, [MAKER.pattern]))
         if file.backups != self.before.backups:
             change_store(root, file.backups)
 

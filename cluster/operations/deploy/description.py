@@ -1,6 +1,7 @@
 """What `up` is asked for: a public file, and options that add to it. Tests build it directly."""
 
 import os
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Final, Self
@@ -17,6 +18,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     NO_VAULT,
     ExchangeFile,
     Hosts,
+    Mistake,
     mistakes_error,
     read_exchange,
 )
@@ -31,9 +33,10 @@ from quorumbook.cluster.services.settlement.bound_vault import DEVELOPMENT
 from quorumbook.config.text_files import read_text
 
 _OF_SERVERS: Final = (
-    *("release", "operators", "administrators", "alerts", "parlays"),
+    *("release", "operators", "administrators", "alerts"),
     *("late_limit", "keep_unfilled_orders_days", "encrypt_backups"),
 )
+_PERMANENT: Final = f"it is permanent: copy it from the exchange's {FILE}"
 
 
 class ContradictionError(DeploymentError):
@@ -73,12 +76,16 @@ class Description:
     """Whether the log already has the kind and the limits that `file` names."""
 
     def resolved(
-        self, saved: ExchangeFile, *, is_new: bool
+        self, saved: ExchangeFile, kept: Mapping[str, bytes], *, is_new: bool
     ) -> tuple[Self, ExchangeFile, dict[str, bytes]]:
-        """Return it completed, the file to save, and the files that it names anew."""
+        """Return it completed, the file to save, and the files that it names anew.
+
+        `kept` has the exchange's copies of named files, by their paths in `saved`.
+        """
         file, files, asked = saved, dict[str, bytes](), self
         if self.file:
-            file, files = _read_local(self.file, None if is_new or self.is_restored else saved)
+            before = None if is_new or self.is_restored else saved
+            file, files = _read_local(self.file, before, kept)
             is_new_kind = (is_new or file.kind != saved.kind) and not self.is_restored
             asked = self._with_vault_of(file, is_new_kind=is_new_kind)
         whole = asked.completed(is_new=is_new)
@@ -185,36 +192,65 @@ def plan_in(file: ExchangeFile) -> Plan:
     )
 
 
-def _read_local(path: Path, saved: ExchangeFile | None) -> tuple[ExchangeFile, dict[str, bytes]]:
-    """Return a file for this machine, and the files that it names. Raises DeploymentError."""
+def check_restored_file(path: Path, lost: ExchangeFile | None) -> ExchangeFile:
+    """Return the file for a restore of `lost`, if that is known. Raises DeploymentError."""
     file = read_exchange(path, is_local=True)
-    files = read_named_files(path.parent, file, {})
-    mistakes = list(mistakes_in_files(file, files))
-    if saved:
-        names = ("base_port", "profile", "client_tls")
-        fixed = [
-            name for name in names if (getattr(file, name) or 0) != (getattr(saved, name) or 0)
-        ]
-        fixed += ["vault"] * (saved.has_vault and not file.has_vault)
-        if saved.has_vault and file.has_vault:
-            old, new = saved.vault, file.vault
-            # A file may leave out the address and the chain, which the first start has chosen.
-            differs = {
-                "address": (new.address or old.address) != old.address,
-                "chain": (new.chain or old.chain) != old.chain,
-                "deposits": new.deposits != old.deposits,
-                "withdrawal_delay": new.withdrawal_delay != old.withdrawal_delay,
-            }
-            fixed += [f"vault.{name}" for name, is_changed in differs.items() if is_changed]
-        mistakes += [
-            (name, f"it is permanent: copy it from the exchange's {FILE}") for name in fixed
-        ]
-        if len(file.hosts.nodes) != len(saved.hosts.nodes):
-            mistakes.append(("hosts.nodes", "`quorumbook members` changes the nodes"))
-    if file.vault.deposits and not file.backups:
-        mistakes.append(("vault.deposits", "it needs `backups`, to undo a removed deposit"))
+    mistakes = [*_mistakes_in(file, read_named_files(path.parent, file, {}))]
+    if lost:
+        names = _changed_money(file, lost) or ["kind"] * (file.kind != lost.kind)
+        mistakes += [(name, _PERMANENT) for name in names]
     if mistakes:
         raise mistakes_error(read_text(path), str(path), mistakes)
+    return file
+
+
+def _mistakes_in(file: ExchangeFile, files: Mapping[str, bytes]) -> Iterator[Mistake]:
+    yield from mistakes_in_files(file, files)
+    if file.vault.deposits and not file.backups:
+        yield "vault.deposits", "it needs `backups`, to undo a removed deposit"
+
+
+def _changed_money(file: ExchangeFile, saved: ExchangeFile) -> list[str]:
+    """Return the keys about an exchange's money that can never change, and differ."""
+    if saved.kind not in {Kind.TRIAL, file.kind}:
+        return ["kind"]
+    old, new = saved.vault, file.vault
+    differs = {"currency": saved.currency not in {"", file.currency}}
+    if saved.has_vault and file.has_vault:
+        # A file may leave out the address and the chain, which the first start has chosen.
+        differs |= {
+            "vault.address": new.address not in {"", old.address},
+            "vault.chain": new.chain not in {"", old.chain},
+            "vault.deposits": new.deposits != old.deposits,
+            "vault.withdrawal_delay": new.withdrawal_delay != old.withdrawal_delay,
+        }
+    elif saved.has_vault:  # A trial with a site gets a development chain without naming it.
+        differs["vault"] = file.kind != Kind.TRIAL or old.chain == CHAIN_VARIABLE
+    return [name for name, is_changed in differs.items() if is_changed]
+
+
+def _mistakes_in_change(file: ExchangeFile, saved: ExchangeFile) -> Iterator[Mistake]:
+    for name in ("base_port", "profile", "client_tls"):
+        if (getattr(file, name) or 0) != (getattr(saved, name) or 0):
+            yield name, _PERMANENT
+    yield from ((name, _PERMANENT) for name in _changed_money(file, saved))
+    if len(file.hosts.nodes) != len(saved.hosts.nodes):
+        yield "hosts.nodes", "`quorumbook members` changes the nodes"
+
+
+def _read_local(
+    path: Path, saved: ExchangeFile | None, kept: Mapping[str, bytes]
+) -> tuple[ExchangeFile, dict[str, bytes]]:
+    """Return a file for this machine, and the files that it names. Raises DeploymentError."""
+    file = read_exchange(path, is_local=True)
+    files = read_named_files(path.parent, file, kept)
+    if mistakes := [
+        *_mistakes_in(file, files),
+        *(_mistakes_in_change(file, saved) if saved else ()),
+    ]:
+        raise mistakes_error(read_text(path), str(path), mistakes)
+    if saved and saved.has_vault:  # With what the file may leave out.
+        file = structs.replace(file, vault=saved.vault)
     hosts = file.hosts
     here = Hosts(nodes=(LOCAL_HOST,) * len(hosts.nodes))
     local = structs.replace(file, **{name: getattr(ExchangeFile(), name) for name in _OF_SERVERS})

@@ -7,11 +7,18 @@ from functools import partial
 from pathlib import Path
 
 from quorumbook.client import Client
-from quorumbook.client.record_types.records import AccountRecord
+from quorumbook.client.record_types.records import AccountRecord, StatusRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.operations.deploy.history import start_history
 from quorumbook.cluster.operations.deploy.programs import MAKER
+from quorumbook.cluster.operations.deploy.saved_file import read_saved
 from quorumbook.cluster.operations.deploy.starter import start_program
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    FILE,
+    ExchangeFile,
+    mistakes_error,
+)
+from quorumbook.cluster.operations.public_file.file_checks import errors_of_house_limit
 from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
 from quorumbook.cluster.runtime.output.console import currency_in, usdc
@@ -24,8 +31,14 @@ from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.funding import Cash, cash_needed
 from quorumbook.cluster.services.markets.maker.house.cash import moved_cash
 from quorumbook.cluster.services.markets.maker.wallet import maker_address, wallet_file
+from quorumbook.cluster.services.markets.sports.parlay_settings import (
+    IN_MARKETS_FILE,
+    NO_ODDS,
+    ParlaySettings,
+)
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
 from quorumbook.config.secp256k1 import PrivateKey
+from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
 
@@ -34,8 +47,7 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
 
     Test money is topped up to what the file needs. Raises DeploymentError.
     """
-    needed = cash_needed(file)
-    if not needed:
+    if not cash_needed(file):
         return []
     start_history(deployment)  # `maker report` reads it.
     root, key = deployment.root, wallet_file(deployment.root)
@@ -45,9 +57,8 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     address = Wallet.load(key).address
     make_folder(root / "web")
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
-    if parlays := file.parlays:
-        needed += max(0, parlays.cash - read(root, partial(_cash_of_house, address=address)))
-    lines = fund_maker(root, address, needed)
+    parlays = house_in(root) or file.parlays
+    lines = fund_maker(root, address, cash_needed(file), parlays)
     lines += _vote(root, address, parlays.open_parlays if parlays else 0)
     start_program(deployment, MAKER, markets=file.path)
     return lines
@@ -68,13 +79,37 @@ def _vote(root: Path, address: bytes, open_parlays: int) -> list[str]:
     return lines
 
 
-async def check_house(client: Client, file: MarketsFile) -> None:
-    """Raise DeploymentError if the exchange cannot have the house that a file asks for."""
-    if file.parlays is None:
-        return
+def house_in(root: Path) -> ParlaySettings | None:
+    """Return the table [parlays] of a cluster's public file, if it has one."""
+    return read_saved(root).house if (root / FILE).exists() else None
+
+
+def require_possible_house(path: Path, file: ExchangeFile, markets: MarketsFile | None) -> None:
+    """Refuse the mistakes about [parlays] that a launch refuses. Raises DeploymentError."""
+    if markets and markets.parlays:
+        raise DeploymentError(f"{markets.path}: {IN_MARKETS_FILE}")
+    mistakes = list(errors_of_house_limit(file))
+    if file.parlays and not (markets and markets.has_legs):
+        mistakes.append(("parlays", f"{NO_ODDS} in the file `markets`"))
+    if mistakes:
+        raise mistakes_error(read_text(path), str(path), mistakes)
+
+
+async def require_house_rules(client: Client) -> StatusRecord:
+    """Return the exchange's status. Raises DeploymentError if its rules lack parlays."""
     status = await client.queries.status(linearizable=True)
     if status.rules_version < RULES:
         raise DeploymentError(OLD_RULES)
+    return status
+
+
+async def check_house(client: Client, root: Path, file: MarketsFile) -> None:
+    """Raise DeploymentError if the exchange cannot have the house that a markets file asks for."""
+    if file.parlays is None:
+        return
+    if house_in(root):
+        raise DeploymentError(f"{file.path}: delete [parlays], because {root / FILE} has it")
+    status = await require_house_rules(client)
     if file.parlays.open_parlays > (most := status.limits[Limit.POSITIONS_PER_ACCOUNT]):
         raise DeploymentError(
             f"{file.path}: `open_parlays` is above the limit `positions_per_account`, {most}"
@@ -110,8 +145,10 @@ def _largest_deposit(root: Path) -> int:
     return read(root, lambda client: client.queries.status()).limits[Limit.DEPOSIT_AMOUNT]
 
 
-def fund_maker(root: Path, address: bytes, needed: int) -> list[str]:
-    """Top up the maker's test money or play money; return lines for the user."""
+def fund_maker(root: Path, address: bytes, needed: int, house: ParlaySettings | None) -> list[str]:
+    """Top up the test money or play money of the maker and its house; return lines for the user."""
+    if house:
+        needed += max(0, house.cash - read(root, partial(_cash_of_house, address=address)))
     vault = bound_vault(root)
     account = read(root, partial(_account_of, address=address))
     missing = needed - (account.cash_free + account.cash_locked if account else 0)

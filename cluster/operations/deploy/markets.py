@@ -36,7 +36,7 @@ from quorumbook.cluster.runtime.local.side_processes import (
 from quorumbook.cluster.runtime.output.console import currency_in, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
-from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
 from quorumbook.cluster.runtime.venue.roles import grant_role, require_rules
 from quorumbook.cluster.services.markets.accepted import (
     accepted_file,
@@ -104,11 +104,15 @@ def _start_accepted(deployment: Deployment) -> list[str]:
     return []
 
 
+def _last_accepted(root: Path) -> MarketsFile | None:
+    with suppress(MarketsFileError):  # This version may refuse what an earlier one has accepted.
+        return accepted_file(root)
+    return None
+
+
 def _accept(deployment: Deployment, file: MarketsFile) -> list[str]:
     """Import a file, and make it the one that programs read."""
-    root, before, content = deployment.root, None, b""
-    with suppress(MarketsFileError):  # This version may refuse what an earlier one has accepted.
-        before = accepted_file(root)
+    root, before, content = deployment.root, _last_accepted(deployment.root), b""
     lines, vault = _import(deployment, file, before), bound_vault(root)
     kept: list[EventPlan] = []
     if before is not None:
@@ -122,8 +126,7 @@ def _accept(deployment: Deployment, file: MarketsFile) -> list[str]:
         raise DeploymentError(f"{file.path} has changed during its import: run `up` again")
     _stop_outdated(root, file.record)
     # Only now, because the old scheduler may have created more.
-    if shut := trade(root, lambda client: shut_unserved(client, file, before), CREATOR):
-        lines[-1:-1] = [f"note: markets that are not in the file, and will not open: {len(shut)}"]
+    lines[-1:-1] = shut_removed(root, file, before, CREATOR)
     keep_copy(root, file.path, content, kept)
     replace(root / RECORD, file.record)
     note_markets(root, file.path)
@@ -150,23 +153,52 @@ def _import(deployment: Deployment, file: MarketsFile, before: MarketsFile | Non
     check_readable(file)  # No market may open that the resolvers of this machine cannot read.
     read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
-    may_lack = cash_needed(file) and not is_topped_up(root, file)
-    cash = maker_cash(root) if may_lack else None
+    read(root, lambda client: check_house(client, root, file))
+    may_lack = bool(cash_needed(file)) and not is_topped_up(root, file)
+    return import_rows(root, file, before, CREATOR, may_lack_cash=may_lack)
+
+
+def preview_import(root: Path, file: MarketsFile) -> list[str]:
+    """Return what a running cluster's import of a file would do. Raises DeploymentError."""
+    check_readable(file)
+    return import_rows(root, file, _last_accepted(root), OPERATOR, is_preview=True)
+
+
+def import_rows(
+    root: Path,
+    file: MarketsFile,
+    before: MarketsFile | None,
+    key: str,
+    *,
+    is_preview: bool = False,
+    funds_maker: bool = False,
+    may_lack_cash: bool = False,
+) -> list[str]:
+    """Create the markets that a file of the exchange's programs adds; return lines for the user.
+
+    Raises DeploymentError, also for edits that those programs could not serve.
+    """
+    cash, currency = maker_cash(root) if may_lack_cash else None, currency_in(root)
 
     async def work(client: Client) -> list[str]:
         with closing(CatalogueAccess(history_address(root))) as catalogue, Progress() as progress:
-            await check_house(client, file)
             planned = await plan_import(client, file, catalogue, before)
             if planned.unserved:
                 raise DeploymentError(planned.unserved[0])
-            new = [(one.plan, market) for one in planned.listings for market in one.missing]
-            for note in shortage(file, new, cash, currency_in(root)) if may_lack else ():
+            for note in shortage(file, planned.new, cash, currency) if may_lack_cash else ():
                 print_lines(f"note: {note}", err=True)
-            summary = planned.summary("created", currency_in(root))
-            await run_import(client, planned, catalogue, progress)
+            summary = planned.summary("would be created" if is_preview else "created", currency)
+            if not is_preview:
+                await run_import(client, planned, catalogue, progress, funds_maker=funds_maker)
         return [*(f"note: {one}" for one in planned.notes), f"{file.path.name}: {summary}"]
 
-    return trade(root, work, CREATOR)
+    return trade(root, work, key)
+
+
+def shut_removed(root: Path, file: MarketsFile, before: MarketsFile | None, key: str) -> list[str]:
+    """Keep markets from opening that no resolver would decide; return a line if there are any."""
+    shut = trade(root, lambda client: shut_unserved(client, file, before), key)
+    return [f"note: markets that are not in the file, and will not open: {len(shut)}"] * bool(shut)
 
 
 def _start(deployment: Deployment, file: MarketsFile) -> list[str]:

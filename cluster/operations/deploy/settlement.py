@@ -65,7 +65,6 @@ BATCH_SECONDS: Final = 5
 """Of venues on a development chain, whose gas costs nothing."""
 METRICS_PORT: Final = SETTLER.port_of(0) - PORTS_PER_NODE
 """Of a settler, from its node's port for clients."""
-CHAIN_PORT: Final = CHAIN.port_of(0) - PORTS_PER_NODE
 _FILE: Final = "file:"
 
 

@@ -11,6 +11,7 @@ from typing import Final
 from msgspec import to_builtins
 
 from quorumbook.client import Client
+from quorumbook.cluster.operations.deploy.maker import fund_maker
 from quorumbook.cluster.operations.launch import operator_folder, review, signed_settings, undoing
 from quorumbook.cluster.operations.launch.changes.wishes import MISSED
 from quorumbook.cluster.operations.launch.checking import offers_legs
@@ -19,7 +20,7 @@ from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.proposing import bucket_access
 from quorumbook.cluster.operations.launch.quoting import quoted, short_errors
 from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe, write_files
-from quorumbook.cluster.operations.launch.settings import limits_of
+from quorumbook.cluster.operations.launch.settings import limits_of, markets_of
 from quorumbook.cluster.operations.launch.signed_settings import (
     ChangeStatement,
     Settings,
@@ -45,6 +46,7 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMiss
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue import clients
 from quorumbook.cluster.runtime.venue.maker_votes import missing_votes
+from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
 from quorumbook.node.domain.limits import Limit
 
@@ -338,4 +340,10 @@ class _Applying:
             )
             return await cast_votes(client, [*votes, *of_maker], last_voter)
 
-        return clients.trade(self._data, cast)
+        waiting = clients.trade(self._data, cast)
+        if changes_house and after.house and not after.has_vault:
+            markets = markets_of(self._own.agreement.proposal)
+            assert markets is not None  # `_check` has refused a house without a maker.
+            for line in fund_maker(self._data, maker, cash_needed(markets), after.house):
+                self._person.tell(line)
+        return waiting

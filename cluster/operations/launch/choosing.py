@@ -42,6 +42,8 @@ class Procedures(NamedTuple):
     """Nothing differs, but an operator has missed the last change that this one has led."""
     repeats: bool = False
     """It is the file of an unfinished change, and other settings were applied since."""
+    markets: Path | None = None
+    """The markets file, if there is one and it differs from the agreed one."""
 
 
 def procedures_for(path: Path, data: Path) -> Procedures:
@@ -78,4 +80,5 @@ def procedures_for(path: Path, data: Path) -> Procedures:
         servers |= bool(last and not last.is_done and not last.agreement.proposal.replaced)
         servers |= own.may_be_interrupted
     invites = not (settings or servers) and bool(last and last.absent_operators)
-    return Procedures(settings, servers, servers and needs_programs, invites)
+    markets = path.parent / file.markets if has_markets and file.markets else None
+    return Procedures(settings, servers, servers and needs_programs, invites, markets=markets)

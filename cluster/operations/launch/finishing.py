@@ -1,12 +1,17 @@
-"""The leader's last steps of a change. They take a day or more, so no command waits for them."""
+"""The leader's last steps. Some take a day or more, so no command waits for them."""
 
 from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
 
+from msgspec import structs
+
 from quorumbook.cluster.operations.launch import operator_folder
+from quorumbook.cluster.operations.launch.agreed_markets import create_markets
 from quorumbook.cluster.operations.launch.changes import plan_text, rotating
 from quorumbook.cluster.operations.launch.changes.unfinished import (
     DUMP,
+    IMPORT,
     SIGNERS,
     Unfinished,
     read_unfinished,
@@ -20,8 +25,19 @@ from quorumbook.cluster.operations.machines.plan import Needs
 from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.services.backups.store import open_files
+from quorumbook.cluster.services.markets.model import MarketsFileError
 from quorumbook.cluster.services.settlement.procedures.multisig_message import write_message
 from quorumbook.contracts.deploy import local_account
+
+
+def note_markets(data: Path, proposal: Proposal, earlier: dict[str, bytes]) -> None:
+    """Add the import of an approved markets file. `earlier` is the one that it replaces."""
+    # The leader of an interrupted change may have been lost, and with that person the list.
+    resumes = bool(proposal.change and proposal.change.resumes and proposal.markets)
+    left = read_unfinished(data)
+    is_changed = not proposal.restore and (resumes or proposal.markets != earlier)
+    if is_changed and left.earlier_markets is None:
+        write_unfinished(data, structs.replace(left, earlier_markets=earlier))
 
 
 def note_tasks(data: Path, proposal: Proposal, needs: Mapping[str, Needs]) -> None:
@@ -50,12 +66,16 @@ def note_rotation(data: Path, progress: Progress) -> None:
     write_unfinished(data, left)
 
 
-def finish(operator: Operator) -> dict[str, str]:
-    """Do what can be done now, and return the rest by name. Raises DeploymentError, OSError."""
+def finish(operator: Operator, file: Path | None = None) -> dict[str, str]:
+    """Do what can be done now, and return the rest by name. Raises DeploymentError, OSError.
+
+    `file` is the leader's public file, beside which the pictures of markets are.
+    """
+    import_markets = partial(_import_markets, folder=file.parent if file else operator.data)
     with locked(operator.data):
         left = read_unfinished(operator.data)
         agreement, found = operator_folder.own_files(operator.data).agreement, {}
-        for name, step in ((SIGNERS, _rotate), (DUMP, _await_dump)):
+        for name, step in ((SIGNERS, _rotate), (DUMP, _await_dump), (IMPORT, import_markets)):
             try:
                 found[name] = step(operator, agreement, left) if name in left.names else ""
             except (DeploymentError, OSError) as error:
@@ -92,3 +112,17 @@ def _await_dump(operator: Operator, agreement: Agreement, left: Unfinished) -> s
         "The new backups have no dump of the history yet. The database's server is making one. If "
         "`systemctl status quorumbook-dump` says otherwise, run `quorumbook machine dump` there."
     )
+
+
+def _import_markets(
+    operator: Operator, agreement: Agreement, left: Unfinished, *, folder: Path
+) -> str:
+    assert left.earlier_markets is not None
+    try:
+        lines = create_markets(operator.data, folder, agreement.proposal, left.earlier_markets)
+    except MarketsFileError as error:
+        return f"{error}. If your markets file must change, run `quorumbook apply FILE` then."
+    for line in lines:
+        operator.person.tell(line)
+    left.earlier_markets = None
+    return ""

@@ -399,7 +399,7 @@ class _Leading:
         if not self._vault and not proposal.restore and (maker := progress.agreement.maker):
             markets = markets_of(proposal)
             assert markets is not None
-            fund = partial(fund_maker, self._data, maker, cash_needed(markets))
+            fund = partial(fund_maker, self._data, maker, cash_needed(markets), self._file.house)
             for line in (yield from retried("the exchange", fund)):
                 self._person.tell(line)
 
@@ -482,6 +482,8 @@ class _Leading:
         operator_folder.end_previous_change(data, self._proposal)
         operator_folder.adopt_secrets(data, self._proposal, progress.new_secrets)
         own = proposing.operators_secrets(data, is_first=True)
+        earlier = self._old.agreement.proposal.markets if self._old else {}
+        finishing.note_markets(data, self._proposal, earlier)  # The next line replaces `earlier`.
         operator_folder.write_folder(data, progress.agreement, own)
         finishing.note_tasks(data, self._proposal, self._needs)
         operator_folder.write_operator_safe(data, self._person)

@@ -189,6 +189,11 @@ def _check_running(proposal: Proposal, old: Safe) -> None:
             f"only `release` may differ from {old.origin / PUBLIC_FILE}: the new machine takes "
             f"the old one's address and programs. Otherwise it needs a plan. {MISSED}"
         )
+    elif proposal.markets != before.markets:
+        raise RefusedError(
+            "the new machine would get another markets file than the others have. That needs a "
+            "plan: give `apply` the public file too, or undo the edits of the markets file"
+        )
     elif proposal.members != before.members:
         raise RefusedError("the proposal has other nodes than the last change has left")
     own = (None, before.restore_number, before.bucket_url)

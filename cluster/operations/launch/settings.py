@@ -28,6 +28,7 @@ from quorumbook.cluster.services.backups.files import is_address
 from quorumbook.cluster.services.backups.s3_settings import S3Settings
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.services.markets.maker_settings import maker_settings
+from quorumbook.cluster.services.markets.sports.parlay_settings import IN_MARKETS_FILE
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
@@ -82,7 +83,7 @@ def markets_of(proposal: Proposal, folder: Path | None = None) -> MarketsFile | 
         write_files(place := folder or Path(scratch), proposal.markets)
         markets = read_markets_file(place / name, is_in_use=True)
     if markets.parlays:
-        raise RefusedError("move [parlays] into the public file, where `apply` can change it")
+        raise RefusedError(IN_MARKETS_FILE)
     return markets
 
 

@@ -16,6 +16,7 @@ from quorumbook.cluster.operations.public_file.placement import (
 )
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.parsing.written_durations import written_duration
+from quorumbook.cluster.runtime.parsing.written_numbers import whole_number
 from quorumbook.cluster.runtime.venue.play_money import read_currency
 from quorumbook.contracts.addresses import checksummed, parse_address
 
@@ -44,19 +45,6 @@ def flag(value: object) -> bool:
     return value
 
 
-def number(least: int, most: int) -> Callable[[object], int]:
-    """Return what reads a whole number in a range."""
-
-    def read(value: object) -> int:
-        if isinstance(value, str) and value.strip().isdecimal():
-            value = int(value)
-        if isinstance(value, bool) or not isinstance(value, int) or not least <= value <= most:
-            raise ValueError(f"write a whole number from {least} to {most}")
-        return value
-
-    return read
-
-
 def seconds(least: int, most: int) -> Callable[[object], int]:
     """Return what reads a number of seconds, or a duration such as "10m"."""
 
@@ -65,7 +53,7 @@ def seconds(least: int, most: int) -> Callable[[object], int]:
             whole, rest = divmod(written_duration(value), 10**9)
             value = None if rest else whole
         with suppress(ValueError):
-            return number(least, most)(value)
+            return whole_number(least, most)(value)
         raise ValueError(f"it must be from {least} to {most} whole seconds")
 
     return read

@@ -21,6 +21,7 @@ from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, LOCAL
 from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.runtime.parsing.toml_lines import key_lines
+from quorumbook.cluster.runtime.parsing.written_numbers import whole_number
 from quorumbook.cluster.runtime.venue.play_money import DEFAULT_CURRENCY
 from quorumbook.cluster.services.markets.sports import parlay_settings
 from quorumbook.cluster.services.webhooks import settings as webhook_settings
@@ -231,10 +232,7 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     web: dict[str, Any] = {}
     """The other settings of web processes that name no server or file."""
     parlays: dict[str, Any] = {}
-    """The house's cash, margin and limits, as in a markets file.
-
-    Without it, no parlays are sold.
-    """
+    """The house's cash, margin and limits. Without it, no parlays are sold."""
     webhooks: dict[str, Any] = {}
     """Your own systems that get events. A change needs a plan, because it adds a program."""
 
@@ -259,9 +257,14 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
         return self.kind == PLAY and len(self.hosts.all) == 1
 
     @property
+    def house(self) -> parlay_settings.ParlaySettings | None:
+        """What [parlays] says, with the defaults."""
+        return parlay_settings.parlay_settings(self.parlays) if self.parlays else None
+
+    @property
     def open_parlays(self) -> int:
         """How many open parlays the house may have; 0 if it is off."""
-        return parlay_settings.parlay_settings(self.parlays).open_parlays if self.parlays else 0
+        return self.house.open_parlays if self.house else 0
 
     @property
     def receivers(self) -> dict[str, str]:
@@ -274,7 +277,7 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 _Readers = Mapping[str, Callable[[object], object]]
-_AMOUNT: Final = fields.number(1, 10**12)
+_AMOUNT: Final = whole_number(1, 10**12)
 READERS: Final[Mapping[str, _Readers]] = {
     "": {
         "kind": fields.choice((TRIAL, PLAY, REAL)),
@@ -284,11 +287,11 @@ READERS: Final[Mapping[str, _Readers]] = {
         "backups": fields.store,
         "encrypt_backups": fields.flag,
         "markets": fields.text,
-        "base_port": fields.number(1_024, 65_000),
+        "base_port": whole_number(1_024, 65_000),
         "profile": fields.choice(profile_names()),
         "client_tls": fields.flag,
-        "late_limit": fields.number(0, 10**6),
-        "keep_unfilled_orders_days": fields.number(0, 36_500),
+        "late_limit": whole_number(0, 10**6),
+        "keep_unfilled_orders_days": whole_number(0, 36_500),
         "passkeys": fields.flag,
         "named_outcomes": fields.flag,
     },
@@ -301,21 +304,21 @@ READERS: Final[Mapping[str, _Readers]] = {
     | dict.fromkeys(("nodes", "web", "resolvers"), fields.hosts)
     | {"database": database_field.read},
     "vault": {
-        "chain_id": fields.number(1, 2**63 - 1),
+        "chain_id": whole_number(1, 2**63 - 1),
         "guardian": fields.address,
         "fee_owner": fields.address,
         "usdc": fields.optional(fields.address),
-        "threshold": fields.number(2, 5),
+        "threshold": whole_number(2, 5),
         "least_amount": _AMOUNT,
         "least_cap": _AMOUNT,
         "withdrawal_delay": fields.seconds(0, _MOST_DELAY),
-        "providers": fields.number(1, 9),
+        "providers": whole_number(1, 9),
         "address": fields.optional(fields.address),
         "deposits": fields.choice(fast_deposits.CHOICES),
         "chain": fields.choice(LOCAL_CHAINS),
     },
     "limits": {
-        limit.name.lower(): (fields.seconds if limit.name.endswith("SECONDS") else fields.number)(
+        limit.name.lower(): (fields.seconds if limit.name.endswith("SECONDS") else whole_number)(
             LIMIT_RANGES[limit].least, LIMIT_RANGES[limit].most
         )
         for limit in Limit

@@ -26,7 +26,6 @@ from quorumbook.cluster.operations.public_file.placement import (
 )
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, genesis_limits
 from quorumbook.cluster.runtime.output.console import usdc
-from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from quorumbook.node.confirmation.late_entries import share_of
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
@@ -233,6 +232,11 @@ def errors_of_parlays(file: ExchangeFile) -> Iterator[Mistake]:
             "users at any price. Name another server as `maker` under [hosts]"
         )
         yield "parlays", reason
+    yield from errors_of_house_limit(file)
+
+
+def errors_of_house_limit(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the mistake of a house that may have more parlays than positions."""
     most = genesis_limits(file.profile, file.limits)[Limit.POSITIONS_PER_ACCOUNT]
     if file.open_parlays > most:
         reason = (
@@ -245,7 +249,7 @@ def errors_of_parlays(file: ExchangeFile) -> Iterator[Mistake]:
 def warnings_of_parlays(file: ExchangeFile) -> Iterator[Mistake]:
     """Yield the risks that founders may accept."""
     share = share_of(file.late_limit * MICRO_USDC_PER_USDC, len(file.hosts.nodes))
-    if file.parlays and 0 < share < parlay_settings(file.parlays).bet_payout:
+    if file.house and 0 < share < file.house.bet_payout:
         reason = (
             f"it is above a node's share of `late_limit`, {usdc(share)} USDC. So one parlay just "
             "before an outage can make withdrawals wait for administrators"

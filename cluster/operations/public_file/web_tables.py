@@ -42,6 +42,8 @@ def _read(table: str, name: str, kind: object, value: object) -> object:
         if not re.fullmatch(r"\w[\w ./-]*", path) or ".." in path:
             raise ValueError("name a file in this file's folder, or below it")
         return path
+    if table == "chain" and re.match(r"\w+://[^/]*@", str(value)):
+        raise ValueError("every visitor gets this address, so it cannot have a login")
     if name == "blocked_countries":
         places = value if isinstance(value, list) else [value]
         return sorted({read_place(fields.text(one)) for one in places})

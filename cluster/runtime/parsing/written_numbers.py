@@ -1,7 +1,7 @@
 """Reads numbers as people and spreadsheets write them: with separated thousands, for example."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from decimal import Decimal
 from typing import Final
 
@@ -60,3 +60,16 @@ def is_shortened(text: str) -> bool:
     """Return whether a spreadsheet may have removed digits, as in 1.6E+12."""
     found = _SHORTENED.fullmatch(text)
     return found is not None and len(found[1]) < int(found[2])
+
+
+def whole_number(least: int, most: int) -> Callable[[object], int]:
+    """Return what reads a whole number in a range, and raises ValueError for all else."""
+
+    def read(value: object) -> int:
+        if isinstance(value, str) and value.strip().isdecimal():
+            value = int(value)
+        if isinstance(value, bool) or not isinstance(value, int) or not least <= value <= most:
+            raise ValueError(f"write a whole number from {least} to {most}")
+        return value
+
+    return read

@@ -67,10 +67,14 @@ def read_file_in_use(root: Path, file: Path) -> MarketsFile:
     return read_markets_file(file, is_in_use=True, folder=original.parent if original else None)
 
 
+def is_accepted(root: Path, file: MarketsFile) -> bool:
+    """Return whether a file is the one that a cluster has accepted, or its copy."""
+    return is_copy(root, file.path) or is_remembered(root, file.record)
+
+
 def with_removed_rows(root: Path, file: MarketsFile) -> MarketsFile:
     """Add the rows that the maker goes on quoting, if this is the file that a cluster uses."""
-    is_used = is_copy(root, file.path) or is_remembered(root, file.record)
-    if not is_used or not (root / _REMOVED).exists():
+    if not is_accepted(root, file) or not (root / _REMOVED).exists():
         return file
     events = {name_key(one.name): one for one in file.events}
     for old in msgspec.json.decode((root / _REMOVED).read_bytes(), type=list[EventPlan]):

@@ -14,7 +14,8 @@ OF_THE_FILE: Final = {
     "timezone": "The default for the key `timezone`.",
     "resolvers": "The settings of the resolvers.",
     "maker": "The settings of the market maker.",
-    "parlays": "The settings of the house, which sells parlays.",
+    "parlays": "The settings of the house, which sells parlays. They belong in `exchange.toml`, "
+    "unless you start the maker yourself.",
 }
 OF_EVERY_MARKET: Final = {
     "category": "The heading under which traders find it.",

@@ -28,6 +28,7 @@ from quorumbook.cluster.demo.rehearsal.processes import Process
 from quorumbook.cluster.operations.deploy.programs import BACKUP, CHAIN, PROGRAMS, WEB
 from quorumbook.cluster.operations.launch import operator_folder
 from quorumbook.cluster.operations.launch.approving import approve
+from quorumbook.cluster.operations.launch.finishing import finish
 from quorumbook.cluster.operations.launch.invitations import invitations_in
 from quorumbook.cluster.operations.launch.joining import join
 from quorumbook.cluster.operations.launch.kept_secrets import OWNER_VARIABLE
@@ -68,6 +69,7 @@ def reference_exchange(
         exchange = ReferenceExchange(folder.resolve(), differences, str(python), ending)
         if differences.markets:
             exchange.import_markets(differences.markets)
+            assert not finish(exchange.as_operator(exchange.data.name))  # As `launch` ends.
         exchange.await_ready()
         yield exchange
 

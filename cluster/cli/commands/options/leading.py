@@ -3,6 +3,7 @@
 import dataclasses
 import os
 import ssl
+from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -11,7 +12,8 @@ import click
 from quorumbook.cluster.cli.commands.options.launch_options import follow, mistakes_listed
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.runtime.local.signals import end_on_sigterm
-from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 
 if TYPE_CHECKING:
     from quorumbook.cluster.operations.launch.leading import Request
@@ -57,6 +59,19 @@ def lead_here(
     elif certificate or servers_safe:
         raise click.UsageError("give a server's certificate and safe to `join`, on that server")
     return follow(procedure)
+
+
+def unfinished_error(left: Mapping[str, str], procedure: str) -> VotesMissingError:
+    """Print what is left to do, and return the error that ends the command with code 3."""
+    from quorumbook.cluster.operations.launch.changes.unfinished import CHECKED
+
+    print_lines(*(f"{name}: {text}" for name, text in left.items()), err=True)
+    people = ",".join(name for name in left if name not in CHECKED)
+    advice = f", and add --done {people} once done" * bool(people)
+    return VotesMissingError(
+        f"the servers run as the file says, but {procedure} is unfinished: {', '.join(left)}. "
+        f"Repeat this command later{advice}"
+    )
 
 
 def read_certificate(file: Path | None) -> bytes:

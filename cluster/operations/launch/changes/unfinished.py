@@ -1,4 +1,4 @@
-"""What is left of a change once the servers have finished. The leader's folder has the list."""
+"""What is left of a launch or a change once the servers have finished. Its leader has the list."""
 
 from collections.abc import Collection, Mapping
 from pathlib import Path
@@ -13,7 +13,8 @@ from quorumbook.cluster.runtime.local.secret_files import replace
 FILE: Final = "unfinished.json"
 SIGNERS: Final = "signers"
 DUMP: Final = "dump"
-CHECKED: Final = frozenset({SIGNERS, DUMP})
+IMPORT: Final = "markets"
+CHECKED: Final = frozenset({SIGNERS, DUMP, IMPORT})
 """Nobody's word is needed for these."""
 
 
@@ -27,12 +28,16 @@ class Unfinished(Struct):
     unfunded: list[str] = []
     """The wallets of new settlers."""
     needs_dump: bool = False
+    earlier_markets: dict[str, bytes] | None = None
+    """While the agreed markets file has yet to be imported: the one before it, if any."""
 
     @property
     def names(self) -> list[str]:
         """The names of all that is left."""
         needs_chain = bool(self.signatures or self.unfunded)
-        return [*[SIGNERS] * needs_chain, *[DUMP] * self.needs_dump, *self.tasks]
+        needs_import = self.earlier_markets is not None
+        steps = {SIGNERS: needs_chain, DUMP: self.needs_dump, IMPORT: needs_import}
+        return [*(name for name, is_left in steps.items() if is_left), *self.tasks]
 
     def add_tasks(self, tasks: Mapping[str, str]) -> None:
         """Add tasks. One of an earlier change that has the same name stays."""

@@ -1,10 +1,11 @@
-"""The table `[parlays]`, which is the same in a markets file and in the public file."""
+"""The table `[parlays]` of the public file. A maker that runs without one has it in its markets."""
 
 import re
 from collections.abc import Callable, Iterator, Mapping
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
+from quorumbook.cluster.runtime.parsing.written_numbers import whole_number
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 SIGNED_FILE: Final = "signed-parlays.toml"
@@ -41,17 +42,6 @@ class ParlaySettings(NamedTuple):
     """Each is 0 if there is no such limit."""
 
 
-def _whole(least: int, most: int) -> Callable[[object], int]:
-    def read(value: object) -> int:
-        if isinstance(value, str) and value.strip().isdecimal():
-            value = int(value)
-        if isinstance(value, bool) or not isinstance(value, int) or not least <= value <= most:
-            raise ValueError(f"write a whole number from {least} to {most}")
-        return value
-
-    return read
-
-
 def _margin(value: object) -> str:
     found = re.fullmatch(r"\s*([0-9]{1,2}(?:\.[0-9]{1,2})?)\s*%\s*", str(value))
     if not found or not 1 <= Decimal(found[1]) <= _PERCENT_MAX:
@@ -60,13 +50,14 @@ def _margin(value: object) -> str:
 
 
 READERS: Final[Mapping[str, Callable[[object], object]]] = {
-    "cash": _whole(0, USDC_MAX),
+    "cash": whole_number(0, USDC_MAX),
     "margin": _margin,
-    **dict.fromkeys(_AMOUNTS[1:], _whole(2, USDC_MAX)),
-    "owner_parlays": _whole(1, 10**6),
-    "open_parlays": _whole(0, 10**6),
+    **dict.fromkeys(_AMOUNTS[1:], whole_number(2, USDC_MAX)),
+    "owner_parlays": whole_number(1, 10**6),
+    "open_parlays": whole_number(0, 10**6),
 }
 NO_CASH: Final = "it is missing: write the most that the house may lose"
+IN_MARKETS_FILE: Final = "move [parlays] into exchange.toml, where `apply` can change it"
 NO_ODDS: Final = "parlays need [[matches]] with `liquidity` and [matches.odds]"
 
 

@@ -10,10 +10,13 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
+from click.testing import CliRunner
 
+from quorumbook.cluster.cli.app import app
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.operations.deploy import programs
 from quorumbook.cluster.operations.deploy.starter import await_programs, side_process
+from quorumbook.cluster.operations.machines.own_keys import new_secret, public_part
 from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.cluster.runtime.local.processes import await_leader, stop_all
 from quorumbook.cluster.runtime.local.settings_files import write_settings
@@ -122,6 +125,34 @@ def test_it_is_restored_into_the_folders_that_the_last_release_writes_for_new_se
     with running_nodes(new):
         new("pause", "none")
         assert new("account", "show", "1") == lost.account
+
+
+def test_safe_of_machines_with_their_own_keys_needs_the_web_machines_server_key(
+    source: Path, tmp_path: Path
+) -> None:
+    safe, key = create(tmp_path / "safe", source, "--own-keys").data, new_secret()
+    with (safe / "roles.toml").open("a") as roles:  # As `keys grant-all` has noted it.
+        roles.write(f'[others]\nserver = "{public_part("server", key)}"\n')
+    (safe / "history/address").write_text(f"postgresql:///quorumbook?host={tmp_path}")
+    (file := tmp_path / "exchange.toml").write_text(
+        f'kind = "trial"\nbase_port = {free_base_port()}\n[hosts]\nweb = ["localhost"]\n'
+    )
+    (safe / "web").mkdir(exist_ok=True)
+    words = ["restore", str(file), "--safe", str(safe), "--from", str(tmp_path / "none")]
+
+    def refusal(answer: str) -> str:
+        result = CliRunner().invoke(app, [*words, "--data", str(tmp_path / "new")], input=answer)
+        assert result.exit_code == 1
+        assert not (tmp_path / "new").exists()
+        return " ".join(result.output.split())
+
+    assert "server.key is missing, so ALL API KEYS WOULD END" in refusal("\n")
+    assert "a web machine's folder `keys`" in refusal("")
+    assert str(tmp_path / "none") in refusal("y\n")  # It has gone on to look for the backups.
+    (safe / "web/server.key").write_text(new_secret().hex())
+    assert "is not the key of this exchange" in refusal("n\n")
+    (safe / "web/server.key").write_text(key.hex())
+    assert "API KEYS" not in refusal("")
 
 
 def test_signers_of_a_vault_are_not_restored_onto_one_machine(lost: Lost, tmp_path: Path) -> None:

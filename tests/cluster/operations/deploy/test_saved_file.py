@@ -30,6 +30,10 @@ def deployment(tmp_path: Path) -> Deployment:
     return create_deployment(tmp_path / "data", Plan(3, free_base_port(), "dev"))
 
 
+def said(output: str) -> str:
+    return " ".join(output.split())
+
+
 def with_saved(deployment: Deployment, **changes: object) -> WebSettings:
     save(deployment.root, structs.replace(read_saved(deployment.root), **changes))
     return load_settings(prepare_web(deployment).folder / "web.toml")
@@ -121,13 +125,18 @@ def test_folder_of_the_last_release_keeps_its_programs_and_settings(deployment: 
             "line 3, web.cors_origins: write each",
         ),
         ('kind = "play"\n[site]\nlogo = "none.png"', "line 3, site.logo: there is no file"),
+        ('kind = "play"\n[parlays]\ncash = 5', "line 2, parlays: parlays need [[matches]]"),
+        (
+            'kind = "real"\n[chain]\npublic_url = "https://me:secret@rpc.example"',
+            "line 3, chain.public_url: every visitor gets this address",
+        ),
     ],
 )
 def test_mistake_is_named_with_its_line_and_creates_nothing(
     tmp_path: Path, text: str, mistake: str
 ) -> None:
     (file := tmp_path / "exchange.toml").write_text(text)
-    assert mistake in " ".join(Terminal(tmp_path / "new")("up", str(file), code=1).split())
+    assert mistake in said(Terminal(tmp_path / "new")("up", str(file), code=1))
     assert not (tmp_path / "new").exists()
 
 
@@ -158,10 +167,12 @@ def test_exchange_is_started_changed_and_restored_from_one_file(tmp_path: Path) 
         web = safe / "web-1/web.toml"
         web.write_text(f"books = 7\n{web.read_text()}")
 
+        old("up", str(file), "--detach")
         file.write_text(
             f'{text}[web]\ncors_origins = ["https://app.example"]\n[limits]\nrate_refill = 77\n'
         )
         assert "- hosts.payer = 127.0.0.1" in old("apply", str(file), "--plan")["plan"]
+        assert "would undo these settings" in said(old("up", str(file), "--detach", code=1))
         old("apply", str(file), "--yes")
         assert "payer" not in old("up", "--detach")["programs"]
         assert (
@@ -169,11 +180,35 @@ def test_exchange_is_started_changed_and_restored_from_one_file(tmp_path: Path) 
         )
         file.write_text(text.replace("dev", "default"))
         assert "line 3, profile: it is permanent" in old("apply", str(file), "--yes", code=1)
+        for wrong, mistake in (
+            (text.replace("acorns", "nuts"), "line 2, currency: it is permanent"),
+            (
+                text.replace('"play"\ncurrency = "acorns"', '"trial"'),
+                "line 1, kind: it is permanent",
+            ),
+        ):
+            file.write_text(wrong)
+            assert mistake in said(old("apply", str(file), "--yes", code=1))
+        assert "edit a copy" in said(old("apply", str(old.data / "exchange.toml"), code=1))
+        copy = shutil.copy(old.data / "exchange.toml", tmp_path / "copy.toml")  # Without the logo.
+        assert old("apply", str(copy), "--plan")["plan"] == ["The file changes nothing."]
         wait_until(lambda: len(list(tmp_path.glob("backups/exchange/*"))) == 2, 60)
         assert "still runs" in new("restore", "--safe", str(old.data), code=1)
         assert "Stop the old exchange" in new("restore", "--safe", str(safe), code=1)
         old("down")
         assert "has run" in old("restore", "--safe", str(old.data), code=1)
+
+        moved = text.replace("/backups", "/later")
+        for wrong, mistake in (
+            (text, "line 5, backups: a restored exchange needs a new place"),
+            (moved.replace("logo.svg", "none.svg"), "line 8, site.logo: there is no file"),
+            (moved.replace("acorns", "nuts"), "line 2, currency: it is permanent"),
+        ):
+            file.write_text(wrong)
+            words = (str(file), "--safe", str(safe), "--from", f"{tmp_path}/x/../backups/")
+            (tmp_path / "x").mkdir(exist_ok=True)
+            assert mistake in said(new("restore", *words, code=1))
+            assert not new.data.exists()
 
         (tmp_path / "logo.svg").unlink()
         (safe / "node-1/node.toml").write_bytes(bytes(100))
@@ -196,3 +231,55 @@ def test_up_does_not_start_a_restore_that_was_interrupted(tmp_path: Path) -> Non
     (tmp_path / UNFINISHED).write_text("")
 
     assert "half restored" in Terminal(tmp_path)("up", "--detach", code=1)
+
+
+@pytest.mark.slow
+def test_trial_takes_its_file_again_and_a_wrong_markets_file_changes_nothing(
+    tmp_path: Path,
+) -> None:
+    terminal, file = Terminal(tmp_path / "data"), tmp_path / "exchange.toml"
+    text = f'kind = "trial"\nprofile = "dev"\nbase_port = {free_base_port()}\n'
+    text += 'markets = "markets.csv"\n[hosts]\nweb = ["localhost"]\n'
+    file.write_text(text)
+    (markets := tmp_path / "markets.csv").write_text("event,market,closes\nRain,Today?,never\n")
+    try:
+        terminal("up", str(file), "--detach")  # It adds a vault and a recorder to what it saves.
+        terminal("up", str(file), "--detach")
+        assert terminal("apply", str(file), "--plan")["plan"] == ["The file changes nothing."]
+
+        file.write_text(f'{text}[site]\nname = "Acme"\n')
+        markets.write_text(f"{markets.read_text()}Snow,Once?,2020-01-01 00:00 UTC\n")
+        assert "has passed" in said(terminal("apply", str(file), "--yes", code=1))
+        assert not read_saved(terminal.data).site
+        markets.write_text(markets.read_text().replace("2020", "2090"))
+        assert "would be created: 1" in terminal("apply", str(file), "--plan")["plan"][-1]
+        terminal("apply", str(file), "--yes")
+        assert len(read(terminal.data, lambda client: client.queries.markets())) == 2
+    finally:
+        terminal.invoke(["down", "--data", str(terminal.data)])
+
+
+@pytest.mark.slow
+def test_restore_keeps_later_revocations_and_asks_before_all_api_keys_end(tmp_path: Path) -> None:
+    old, new, store = Terminal(tmp_path / "old"), Terminal(tmp_path / "new"), tmp_path / "backups"
+    options = ("--profile", "dev", "--base-port", str(free_base_port()), "--play", "acorns")
+    with ExitStack() as ending:
+        for terminal in (old, new):
+            ending.callback(terminal.invoke, ["down", "--data", str(terminal.data)])
+        old("up", *options, "--detach")
+        account = str(old("account", "create", "alice")["account"])
+        stolen, kept = (old("web", "key", account)["id"] for _ in range(2))
+        old("backup", "key")
+        old("backup", "run", "1", str(store), "--once")
+        old("web", "revoke", stolen)
+        old("down")
+        words = ("restore", "--safe", str(old.data), "--from", str(store))
+
+        away = (key := old.data / "web/server.key").rename(tmp_path / "server.key")
+        assert "ALL API KEYS WOULD END" in said(new(*words, code=1))
+        assert not new.data.exists()
+        away.rename(key)
+        new(*words)
+
+        assert new("web", "revoke", stolen)["keys"] == 0
+        assert new("web", "revoke", kept)["keys"] == 1

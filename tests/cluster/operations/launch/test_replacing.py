@@ -8,6 +8,7 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 from msgspec.structs import replace
 
 from quorumbook.client.history.database import open_database
@@ -16,6 +17,8 @@ from quorumbook.cluster.operations.launch.joining import Options, join
 from quorumbook.cluster.operations.launch.leading import launch
 from quorumbook.cluster.operations.launch.machine_keys import WEB_KEYS, write_machine_safe
 from quorumbook.cluster.operations.launch.messages import Agreement, Secrets
+from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.review import check_proposal
 from quorumbook.cluster.operations.launch.safes import files_in
 from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.voting import active_keys
@@ -166,3 +169,12 @@ def test_new_database_of_a_restored_exchange_needs_a_later_dump(
         list(rebuild(database, [machine.data / "node-3"]))
     assert not asks_for_dump(1)
     assert asks_for_dump(2**62)
+
+
+def test_replacement_cannot_bring_another_markets_file(running: Founders) -> None:
+    own = own_files(running.folder / "ana")
+    edited = {"markets.toml": SERIES.replace("[[series]]", "[[series]]  # edited").encode()}
+    proposal = structs.replace(own.agreement.proposal, replaced=RESOLVER, markets=edited)
+
+    with pytest.raises(RefusedError, match="another markets file"):
+        check_proposal(structs.replace(own.agreement, proposal=proposal), own)

@@ -1,7 +1,7 @@
 """The house as `launch`, `apply` and `up` run it, with real processes."""
 
 import asyncio
-from contextlib import closing
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
@@ -10,6 +10,7 @@ from msgspec import structs
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.location import history_address
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.operations.launch.applying import apply
 from quorumbook.cluster.operations.launch.upkeep.syncing import sync
 from quorumbook.cluster.operations.public_file.exchange_file import exchange_text
@@ -28,6 +29,8 @@ from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.league import WAITS, LocalLeague, local_league
 from tests.support.reference.restoring import lose_and_restore
+from tests.support.terminal import Terminal
+from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 LEGS = [ParlayLeg(one, is_yes=True, price=6_000) for one in (1, 2)]
@@ -154,6 +157,35 @@ def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> Non
 
         league.file.write_text(league.file.read_text().partition("[parlays]")[0])
         terminal("up", "--detach")
+        house = clients.read(terminal.data, lambda client: client.queries.house())
+        assert house is not None
+        assert (house.most_open, house.open) == (0, 1)
+
+
+def test_up_and_apply_take_the_house_from_the_public_file_as_a_launch_does(tmp_path: Path) -> None:
+    terminal, file = Terminal(tmp_path / "data"), tmp_path / "exchange.toml"
+    with local_league(tmp_path, (0.5, 0.5), "cash = 700") as league, ExitStack() as ending:
+        ending.callback(terminal.invoke, ["down", "--data", str(terminal.data)])
+        text = f'kind = "play"\nprofile = "dev"\nbase_port = {free_base_port()}\n'
+        text += f'markets = "{league.file.name}"\n'
+        file.write_text(f"{text}[parlays]\ncash = 700\nbet_payout = 5\n")
+        refusal = " ".join(terminal("up", str(file), "--detach", code=1).split())
+        assert "move [parlays] into exchange.toml" in refusal
+
+        league.file.write_text(league.file.read_text().partition("[parlays]")[0])
+        terminal("up", str(file), "--detach")
+        league.await_legs(history_address(terminal.data))
+        account = terminal("account", "create", "alice", "--deposit", "50")["account"]
+        assert clients.trade(terminal.data, lambda client: bet(client, account)) != FILLED
+
+        file.write_text(f"{text}[parlays]\ncash = 700\n")
+        terminal("apply", str(file), "--yes")
+        wait_until(
+            lambda: clients.trade(terminal.data, lambda one: bet(one, account)) == FILLED, 120
+        )
+
+        file.write_text(text)
+        terminal("apply", str(file), "--yes")
         house = clients.read(terminal.data, lambda client: client.queries.house())
         assert house is not None
         assert (house.most_open, house.open) == (0, 1)
