@@ -525,3 +525,44 @@ def test_stop_of_one_outcome_keeps_a_winner_or_a_void_from_paying_any(
 
     venue.pass_window()
     assert not any(map(venue.is_paid, (2, 3, 4)))
+
+
+def test_staff_open_no_new_market_in_an_event_that_operators_have_paused(
+    venue: StaffedVenue,
+) -> None:
+    event, _ = venue.list_event(1, EventKind.INDEPENDENT)
+    market = venue.execute(life.MarketCreateOnce(event, key=1), venue.sam).result
+
+    venue.execute(life.Pause(PauseScope.EVENT, event, PauseLevel.POST_ONLY))
+
+    assert venue.code_of(c.MarketOpen(market), venue.sam) == Code.LEFT_TO_OPERATORS
+
+
+def test_archived_event_takes_a_place_of_staff_when_it_gets_another_market() -> None:
+    venue = StaffedVenue(events=4)
+    event, markets = venue.list_event(1, EventKind.INDEPENDENT)
+    assert venue.together(winner(event, markets)) == Code.OK
+    venue.pass_window()
+    venue.run_until(venue.venue.stamp_ns + 200 * SECOND_NS)
+    venue.list_event(1)
+
+    assert venue.code_of(life.MarketCreateOnce(event, key=1), venue.sam) == Code.TOO_MANY_EVENTS
+
+
+def test_result_in_an_independent_event_concerns_only_its_own_markets(venue: StaffedVenue) -> None:
+    event, markets = venue.list_event(3, EventKind.INDEPENDENT)
+    venue.bet(markets[1], 101)
+    venue.execute(c.MarketHalt(markets[2]), venue.stopper)
+
+    codes = [venue.together(s.MarketsPropose(event, (market,))) for market in markets]
+
+    assert codes == [Code.OK, Code.STAFF_LIMIT_EXCEEDED, Code.LEFT_TO_OPERATORS]
+
+
+def test_late_team_is_no_movable_market(venue: StaffedVenue) -> None:
+    event = venue.execute(life.EventCreateOnce(exclusive=EventKind.AUGMENTED), venue.sam).result
+    venue.execute(life.MarketCreateOnce(event, key=1), venue.sam)
+    place = venue.execute(life.MarketCreateOnce(event, name=b"", key=2), venue.sam).result
+
+    assert venue.together(s.OutcomeAdd(place, b"movable:herons")) == Code.NAME_INVALID
+    assert venue.together(s.OutcomeAdd(place, b"herons")) == Code.OK
