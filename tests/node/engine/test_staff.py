@@ -20,6 +20,9 @@ from quorumbook.node.domain.terms import (
     Role,
     Scope,
 )
+from quorumbook.node.engine.snapshot.encoder import split_key
+from quorumbook.node.engine.snapshot.format import SnapshotError
+from quorumbook.node.engine.venue import restore
 from quorumbook.node.protocol.messages import Subject
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
@@ -566,3 +569,20 @@ def test_late_team_is_no_movable_market(venue: StaffedVenue) -> None:
 
     assert venue.together(s.OutcomeAdd(place, b"movable:herons")) == Code.NAME_INVALID
     assert venue.together(s.OutcomeAdd(place, b"herons")) == Code.OK
+
+
+@pytest.mark.parametrize(
+    ("kind", "message"),
+    [(records.STAFF_NAME, "member of staff is missing"), (records.NOTE, "a note is missing")],
+)
+def test_snapshot_with_a_wrong_number_in_a_name_or_a_note_is_refused(
+    venue: StaffedVenue, kind: int, message: str
+) -> None:
+    assert venue.together(s.EventClarify(venue.list_event(2)[0])) == Code.OK
+    pages = [
+        (key, (999).to_bytes(8, "little") + value[8:] if split_key(key)[0] == kind else value)
+        for key, value in venue.checkpoint().values.items()
+    ]
+
+    with pytest.raises(SnapshotError, match=message):
+        restore(venue.genesis, pages)
