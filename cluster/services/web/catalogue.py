@@ -36,7 +36,7 @@ from quorumbook.cluster.runtime.catalogue.tables import (
 )
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.runtime.catalogue.waiting_rules import RULES_PREFIX
-from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.fairness.shared_work import Readings
 from quorumbook.cluster.services.web.side_names import (
     checked_line,
     checked_names,
@@ -164,8 +164,7 @@ class Catalogue:
         self._subjects = subjects
         self._adopt = adopt
         self._read_at = float("-inf")
-        self._reading: asyncio.Task[None] | None = None
-        self._awaited_until = 0.0
+        self._readings = Readings(self._read_as_planned, WAIT_SECONDS)
         self._public_turn = asyncio.Lock()
         """Anybody may ask for pictures and periods. They get one of the threads of logins."""
         self._all_read_at = float("-inf")
@@ -182,26 +181,18 @@ class Catalogue:
     async def fresh(self) -> None:
         """Read what is old, or new to the process, but wait only briefly for that."""
         for _ in range(2):  # A reading that had begun may lack what the caller has just loaded.
-            now = self._clock()
-            is_due = now - self._read_at >= NEWS_SECONDS or self._sizes != self._sizes_now()
-            if is_due and (not self._reading or self._reading.done()):
-                self._read_at, self._awaited_until = now, now + WAIT_SECONDS
-                self._sizes = self._sizes_now()
-                self._reading = shared_task(self._read())
-            if not self._reading or self._reading.done() or now >= self._awaited_until:
+            if self._readings.is_running:
+                await self._readings.join_running()
+            elif self._clock() - self._read_at >= NEWS_SECONDS or self._sizes != self._sizes_now():
+                await self._readings.join_next()
+            else:
                 return
-            await asyncio.wait([self._reading], timeout=self._awaited_until - now)
             if self._sizes == self._sizes_now():
                 return
 
     async def newest(self) -> None:
         """Wait briefly for a reading that begins after this call. Concurrent callers share it."""
-        called_at = self._clock()
-        if self._reading and not self._reading.done():
-            await asyncio.wait([self._reading], timeout=max(0, self._awaited_until - called_at))
-        if self._read_at <= called_at:
-            self.expire()
-        await self.fresh()
+        await self._readings.join_next()
 
     def expire(self) -> None:
         """Make the next call of `fresh` read the changes, however recent the last reading is."""
@@ -224,6 +215,10 @@ class Catalogue:
         )
         await self._read()
         return entry
+
+    async def _read_as_planned(self) -> None:
+        self._read_at, self._sizes = self._clock(), self._sizes_now()
+        await self._read()
 
     async def _read(self) -> None:
         with suppress(ClientError):  # Database and cluster have their own alerts.
@@ -293,6 +288,13 @@ class Catalogue:
                 _log.warning("catalogue_entry_damaged", kind=kind.value, number=number)
                 self._abouts[key] = About(slug_of(name, number), name)
         return self._abouts[key]
+
+    def edited_at(self, kind: Kind, number: int, name: str) -> int:
+        """Return the time of the newest change in what `about` returns, in ms; 0 for none."""
+        if (kind.value, number) not in self._entries:
+            return 0
+        changes = self.about(kind, number, name).changes
+        return max([one.changed_at for one in changes]) if changes else 0
 
     def title(self, record: EventRecord | MarketRecord) -> str:
         """Return the title of an event or a market."""

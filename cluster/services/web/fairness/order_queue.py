@@ -49,7 +49,7 @@ class OrderQueue:
         """Whether a further owner would probably wait in vain."""
         return len(self._of_owner) >= OWNERS_MAX
 
-    def _try_start(self, owner: Hashable) -> bool:
+    def try_start(self, owner: Hashable) -> bool:
         """Return whether an order may start without waiting."""
         started = self._started
         if owner not in started:
@@ -62,7 +62,7 @@ class OrderQueue:
 
     async def turn(self, owner: Hashable) -> None:
         """Return when an order may start. Raises Problem if it would wait too long."""
-        if self._try_start(owner):
+        if self.try_start(owner):
             return
         if self.waiting >= WAITING_MAX:
             raise self._refusal()

@@ -34,6 +34,7 @@ class Proxies:
         """Trust these networks."""
         self._networks = [ip_network(one) for one in networks]
         self._read_hop = lru_cache(_HOPS_KEPT)(self._read)
+        self._known_client = lru_cache(_HOPS_KEPT)(self._client_in)
 
     def includes(self, peer: str) -> bool:
         """Return whether a connection's other end is one of them."""
@@ -46,7 +47,12 @@ class Proxies:
         """
         if not self._networks:
             return peer or UNKNOWN_ADDRESS
-        forwarded = headers.get(b"x-forwarded-for", b"").decode("latin-1")
+        forwarded = headers.get(b"x-forwarded-for", b"")
+        is_short = len(forwarded) <= _HOP_CHARACTERS_MAX
+        return self._known_client(forwarded, peer) if is_short else self._client_in(forwarded, peer)
+
+    def _client_in(self, header: bytes, peer: str) -> str:
+        forwarded = header.decode("latin-1")
         hops = forwarded.rsplit(",", _HOPS_MAX)[-_HOPS_MAX:]
         address, is_proxy = self._read_hop(peer)
         while hops and is_proxy:

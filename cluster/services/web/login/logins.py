@@ -86,6 +86,9 @@ class Logins:
         self._unused = unused
         self._readers = readers
         self._signer = lru_cache(_SIGNERS_KEPT)(self._new_signer)
+        self._derive = lru_cache(2 * _SIGNERS_KEPT)(key.derive)
+        self._seal_of = lru_cache(_SIGNERS_KEPT)(partial(seals.login_seal, key))
+        """Each request of a page is compared with three texts that never change for its login."""
         self._accepted: dict[tuple[str, str], Caller] = {}
         """By key and address."""
         self._accepted_until = 0.0
@@ -131,7 +134,7 @@ class Logins:
         login = await self._permissions.find(LOGINS, name)
         if login is None or not self._is_valid(login):
             return Caller()
-        if is_sealed and not _is_same(token[_BEFORE_SEAL:], seals.login_seal(self._key, login)):
+        if is_sealed and not _is_same(token[_BEFORE_SEAL:], self._seal_of(login)):
             return Caller()
         if login.address and not self._owners.cluster:
             await self._owners.current()  # The process has just started.
@@ -143,7 +146,7 @@ class Logins:
             account=self._owners.last_account_of(login.address),
             access=Access(login.access),
             session=name,
-            csrf_token=self._key.derive("csrf", name)[:32],
+            csrf_token=self._derive("csrf", name)[:32],
             expires_at=login.expires_at,
             is_sealed=is_sealed,
         )
@@ -164,7 +167,7 @@ class Logins:
             raise used from error
         token = self._unsealed_token(name)
         if self.makes_seals:
-            token = self._before_seal(name) + seals.login_seal(self._key, login)
+            token = self._before_seal(name) + self._seal_of(login)
         caller = await self.of_cookie({b"cookie": f"{COOKIE}={token}".encode()})
         if not caller.session:
             raise used  # It has ended, and a restored database has forgotten it.
@@ -392,11 +395,11 @@ class Logins:
 
     def _unsealed_token(self, name: str) -> str:
         """Return the token of a login under older rules. No token is stored."""
-        return name + self._key.derive("login token", name)[:48]
+        return name + self._derive("login token", name)[:48]
 
     def _before_seal(self, name: str) -> str:
         """Return the part of a sealed token that is checked before the database is asked."""
-        return (name + self._key.derive("sealed login token", name))[:_BEFORE_SEAL]
+        return (name + self._derive("sealed login token", name))[:_BEFORE_SEAL]
 
 
 def new_operator_token(key: ServerKey) -> str:

@@ -10,9 +10,9 @@ from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem, refused
 from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS
-from quorumbook.cluster.services.web.retries.order_feed import CHECK_SECONDS, OrderFeed
+from quorumbook.cluster.services.web.retries.order_feed import OrderFeed
 from quorumbook.cluster.services.web.retries.past_orders import PastOrder, PastOrders
-from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS
+from quorumbook.cluster.services.web.venue.account_feed import CHECK_SECONDS, FILLS_SECONDS
 from quorumbook.cluster.services.web.venue.delay_ends import delay_end
 from quorumbook.cluster.services.web.venue.exchange import Exchange
 from quorumbook.cluster.services.web.venue.past_events import past_executions

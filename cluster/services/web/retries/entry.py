@@ -59,8 +59,10 @@ class Retries:
         self, account: int, signature: str, key: str, time_ms: int, orders: Sequence[OrderRequest]
     ) -> str:
         """Return the key with which signed orders came to any process first. Raises Problem."""
-        with WaitingFor(Stage.NODES):
-            feed = await self._feeds.of(account)
+        feed = self._feeds.running(account)
+        if feed is None:
+            with WaitingFor(Stage.NODES):
+                feed = await self._feeds.of(account)
         # Otherwise each recent order came through this process, which knows its signature.
         if not feed.recent_orders.are_all_own:
             key = await original_key(self._shared, feed, Signed(signature, key, time_ms), orders)
@@ -108,11 +110,13 @@ class Retries:
         """Return what knows the retries among a request's orders. Raises ClientError, Problem."""
         feed = self._feeds.running(account)
         if may_repeat:
-            feed = feed or await self._feeds.of(account)
-            if not (feed.recent_orders.are_all_own and feed.is_fresh):
-                await feed.learn_enough()
+            if feed is None or not (feed.recent_orders.are_all_own and feed.is_fresh):
+                with WaitingFor(Stage.NODES):
+                    feed = feed or await self._feeds.of(account)
+                    await feed.learn_enough()
         elif feed is None:
-            with suppress(ClientError, Problem):  # The answer then lacks the prices of its fills.
+            # Without a feed, the answer lacks the prices of its fills.
+            with suppress(ClientError, Problem), WaitingFor(Stage.NODES):
                 feed = await self._feeds.of(account)
         return EarlierOrders(self._exchange, feed, may_repeat=may_repeat)
 

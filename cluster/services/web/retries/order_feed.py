@@ -1,21 +1,17 @@
 """An account's feed that remembers its recent orders."""
 
 import asyncio
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import Sequence
 from functools import partial
 from typing import Final
 
 from quorumbook.client.event_types.events import Event
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.services.web.http.problems import refused
+from quorumbook.cluster.services.web.http.problems import Problem, refused
 from quorumbook.cluster.services.web.retries.recent_orders import RecentOrders
-from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
+from quorumbook.cluster.services.web.venue.account_feed import CHECK_SECONDS, AccountFeed
 from quorumbook.cluster.services.web.venue.exchange import Exchange
 from quorumbook.cluster.services.web.venue.past_events import past_executions
-
-CHECK_SECONDS: Final = 10.0
-"""To find out whether an order was placed before. After that it is refused."""
 
 
 class OrderFeed(AccountFeed):
@@ -30,19 +26,26 @@ class OrderFeed(AccountFeed):
 
     async def learn_all(self) -> None:
         """Return when all recent orders are known. Raises ClientError, Problem."""
-        async with _in_time():
-            await self.recent_orders.load()
-            await self.catch_up()
+        try:
+            async with asyncio.timeout(CHECK_SECONDS):
+                await self.recent_orders.load()
+                await self.catch_up()
+        except TimeoutError as error:
+            raise _too_late() from error
 
     async def learn_enough(self) -> None:
         """Return when the feed or the exchange knows each recent order. Raises the same."""
-        recent = self.recent_orders
-        async with _in_time():
+        recent, exchange = self.recent_orders, self._exchange
+        try:
             # An account cannot have closed more orders than it has events.
-            if not recent.is_complete and self.sequence > await self._exchange.remembered_ids():
-                await recent.load()
+            if not recent.is_complete and self.sequence > exchange.remembered_ids_at_least:
+                async with asyncio.timeout(CHECK_SECONDS):
+                    if self.sequence > await exchange.remembered_ids():
+                        await recent.load()
             if recent.has_other_senders or not self.is_fresh:
                 await self.catch_up()
+        except TimeoutError as error:
+            raise _too_late() from error
 
     def _take(self, events: Sequence[Event]) -> None:
         super()._take(events)
@@ -54,11 +57,6 @@ async def follow_orders(exchange: Exchange, account: int) -> OrderFeed:
     return OrderFeed(exchange, account, await exchange.client.market_data.executions(account))
 
 
-@asynccontextmanager
-async def _in_time() -> AsyncIterator[None]:
-    try:
-        async with asyncio.timeout(CHECK_SECONDS):
-            yield
-    except TimeoutError as error:
-        message = "the exchange has not shown in time whether this order was placed before"
-        raise refused("exchange_unavailable", message) from error
+def _too_late() -> Problem:
+    message = "the exchange has not shown in time whether this order was placed before"
+    return refused("exchange_unavailable", message)

@@ -300,12 +300,13 @@ class Endpoint:
         answer. So the request goes on, and the refusal comes only before it would send anything.
         """
         services = self.services
+        owner = services.shares.of_account(unsent.account)
         if services.exchange.is_stalled:
             unsent.refusal = problem_of(NotConnectedError("the leader executes no commands"))
-        else:
+        elif not services.overload.orders.try_start(owner):
             try:
                 with WaitingFor(Stage.WAITING):
-                    await services.overload.orders.turn(services.shares.of_account(unsent.account))
+                    await services.overload.orders.turn(owner)
             except Problem as problem:
                 unsent.refusal = problem.copy()
         if unsent.refusal is not None:

@@ -203,7 +203,10 @@ class WebProtocol(HttpToolsProtocol):
         if len(self.url) > ESCAPES_MAX and self.url.partition(b"?")[0].count(b"%") > ESCAPES_MAX:
             raise Problem(414, "address_too_long", f"a path has up to {ESCAPES_MAX} escaped bytes")
         parser, path, headers = self.parser, self.sockets.fast_path, combine(self.headers)
-        hosts = [name for name, _ in self.headers].count(b"host")
+        if len(headers) == len(self.headers):
+            hosts = int(b"host" in headers)
+        else:
+            hosts = [name for name, _ in self.headers].count(b"host")
         if hosts > 1 or (not hosts and parser.get_http_version() == "1.1"):
             # uvicorn checks this too, but it sees neither the fast path nor WebSockets.
             raise Problem(400, "http_invalid", "a request needs exactly one Host header")
@@ -253,8 +256,10 @@ class WebProtocol(HttpToolsProtocol):
         """Count the connection for this request's client. Only a cancel may use the reserve."""
         if self._slot.is_in_reserve and not self._is_answering:
             self.sockets.clients.release(self._slot)
-        is_cancel = self.sockets.is_cancel(self.parser.get_method(), self.url)
-        self._count_towards(self.sockets.share_of(headers, self.hop), may_cancel=is_cancel)
+        share = self.sockets.share_of(headers, self.hop)
+        if share is not self._slot.share:
+            is_cancel = self.sockets.is_cancel(self.parser.get_method(), self.url)
+            self._count_towards(share, may_cancel=is_cancel)
 
     def _count_towards(self, share: Share, *, may_cancel: bool) -> None:
         """Raise Problem if the client has too many connections."""

@@ -32,11 +32,12 @@ def refusal_after_edit(services: Services, market: int, last_edit: int) -> Probl
     if record is None or event is None:
         return None  # The exchange itself rejects an unknown market.
     # Renaming one answer can change what another one means, such as "Somebody else".
-    changes = [*catalogue.about(Kind.EVENT, event.number, event.name).changes]
-    for number in known.of_event[event.number]:
-        changes += catalogue.about(Kind.MARKET, number, known.markets[number].name).changes
-    notes = known.notes.of_event(event.number)
-    times = [*(change.changed_at for change in changes), *(note.at_ns // MS for note in notes)]
-    if max(times, default=0) <= last_edit:
+    times = [catalogue.edited_at(Kind.EVENT, event.number, event.name)]
+    times += [
+        catalogue.edited_at(Kind.MARKET, number, known.markets[number].name)
+        for number in known.of_event[event.number]
+    ]
+    times += [note.at_ns // MS for note in known.notes.of_event(event.number)]
+    if max(times) <= last_edit:
         return None
     return Problem(409, "texts_changed", "this question was edited: read it again before you trade")

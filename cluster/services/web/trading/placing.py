@@ -65,8 +65,7 @@ async def place_order(
     account, noted = call.account, _noted(call, order)
     if last_edit is not None and not (call.unsent and call.unsent.refusal):
         await read_texts(call.services, [order.market])
-    with WaitingFor(Stage.NODES):
-        earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
+    earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
     earlier.answer_by = answer_by
     before = await answer_without_sending(call, earlier, order, last_edit, is_own_id=is_own_id)
     if before is not None:
@@ -130,8 +129,7 @@ class Batch:
         call, retries = self._call, self._call.services.retries
         if any(one is not None for one in last_edits):
             await read_texts(call.services, [one.market for one in self._orders])
-        with WaitingFor(Stage.NODES):
-            earlier = await retries.earlier_orders(call.account, may_repeat=self._may_repeat)
+        earlier = await retries.earlier_orders(call.account, may_repeat=self._may_repeat)
         self._earlier, earlier.answer_by = earlier, answer_by
         for at, order in enumerate(self._orders):
             try:

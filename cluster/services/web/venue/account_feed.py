@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import OrderedDict, deque
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import Final
 
@@ -13,7 +13,7 @@ from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.private_events import DelayEnded, OrderFilled
 from quorumbook.client.streams.subscription import Subscription
-from quorumbook.cluster.services.web.fairness.metering import shared_task
+from quorumbook.cluster.services.web.fairness.shared_work import SharedRuns
 from quorumbook.cluster.services.web.venue.exchange import Exchange
 from quorumbook.cluster.services.web.venue.past_events import past_executions
 from quorumbook.cluster.services.web.views.meaning import Order
@@ -28,6 +28,8 @@ FRESH_SECONDS: Final = 2.5
 """Nodes confirm every second that no event is missing."""
 FILLS_SECONDS: Final = 2.0
 """An order is answered without its prices if the stream with its fills is later than this."""
+CHECK_SECONDS: Final = 10.0
+"""The longest wait for events that are missing."""
 _log = structlog.get_logger()
 
 
@@ -48,7 +50,7 @@ class AccountFeed:
         self._dropped_index = self.last_event_index
         self._finding: asyncio.Task[None] | None = None
         self._sweep: asyncio.TimerHandle | None = None
-        self._catching_up: asyncio.Task[None] | None = None
+        self._catching_up = SharedRuns(self._catch_up)
         self.events: deque[Event] = deque(maxlen=KEPT_MAX)
         self.listeners: dict[object, Callable[[], None]] = {}
         """Called after events have come, and when the feed has ended."""
@@ -99,25 +101,21 @@ class AccountFeed:
             if len(self.placed) > PLACED_MAX:
                 self.placed.popitem(last=False)
 
-    async def catch_up(self) -> None:
-        """Return when all events from before this call are here. Raises ClientError.
+    def catch_up(self) -> Awaitable[None]:
+        """Wait until all events from before this call are here. Raises ClientError, TimeoutError.
 
         Callers of the same moment share one query, and go on in the order of their calls.
         """
-        if self._catching_up is None:
-            self._catching_up = shared_task(self._catch_up())
-            # If all callers have timed out, asyncio would log the error as never retrieved.
-            self._catching_up.add_done_callback(lambda one: one.cancelled() or one.exception())
-        await asyncio.shield(self._catching_up)
+        return self._catching_up.join()
 
     async def _catch_up(self) -> None:
-        self._catching_up = None  # A later caller needs a later answer.
-        record = await self._exchange.client.queries.account(self.account)
-        while record is not None and self.sequence < record.stream_sequence:
-            if self.ended:
-                raise NotConnectedError(f"the stream of account {self.account} has ended")
-            self._news.clear()
-            await self._news.wait()
+        async with asyncio.timeout(CHECK_SECONDS):
+            record = await self._exchange.client.queries.account(self.account)
+            while record is not None and self.sequence < record.stream_sequence:
+                if self.ended:
+                    raise NotConnectedError(f"the stream of account {self.account} has ended")
+                self._news.clear()
+                await self._news.wait()
 
     async def fills(
         self, order_id: int, log_index: int, lots: int, seconds: float
@@ -126,17 +124,15 @@ class AccountFeed:
 
         Nothing if they do not come in time.
         """
-        try:
-            async with asyncio.timeout(seconds):
-                while not self.ended:
-                    found = self._fills_at(order_id, log_index)
-                    if sum(one.lots for one in found) >= lots:
-                        return found
-                    self._news.clear()
-                    await self._news.wait()
-        except TimeoutError:
-            pass
-        return []
+        found = self._fills_at(order_id, log_index, lots)
+        if found is None:  # They often come with the reply, and then need no timer.
+            with suppress(TimeoutError):
+                async with asyncio.timeout(seconds):
+                    while found is None and not self.ended:
+                        self._news.clear()
+                        await self._news.wait()
+                        found = self._fills_at(order_id, log_index, lots)
+        return found or []
 
     async def delay_end(self, order_id: int, log_index: int, seconds: float) -> DelayEnded | None:
         """Return the end of a taker delay that began at a log index; None if it comes too late."""
@@ -169,7 +165,8 @@ class AccountFeed:
                 if found and self.sequence == sequence:
                     self.last_event_index = found[-1].header.log_index
 
-    def _fills_at(self, order_id: int, log_index: int) -> list[OrderFilled]:
+    def _fills_at(self, order_id: int, log_index: int, lots: int) -> list[OrderFilled] | None:
+        """Return None until all `lots` have come."""
         found = []
         for event in reversed(self.events):
             if event.header.log_index < log_index:
@@ -180,8 +177,9 @@ class AccountFeed:
                 and event.header.log_index == log_index
             ):
                 found.append(event)
+                lots -= event.lots
         found.reverse()
-        return found
+        return found if lots <= 0 else None
 
     def close(self) -> None:
         """Follow no more."""

@@ -120,9 +120,15 @@ class Exchange:
         """Return when a command would be written without waiting. Raises ClientError."""
         await self.trade(lambda: self.client.session.wait_for_room(_ROOM_SECONDS))
 
+    @property
+    def remembered_ids_at_least(self) -> int:
+        """What `remembered_ids` returns; 0 if that would have to ask a node."""
+        is_known = time.monotonic() - self._limit_read_at <= _LIMIT_SECONDS
+        return self._remembered_ids if is_known else 0
+
     async def remembered_ids(self) -> int:
         """Return of how many closed orders of an account the exchange rejects the ids."""
-        if time.monotonic() - self._limit_read_at > _LIMIT_SECONDS:
+        if not self.remembered_ids_at_least:
             status = await self.client.queries.status(linearizable=False)
             self._remembered_ids = status.limits[Limit.RECENT_IDS_PER_ACCOUNT]
             self._limit_read_at = time.monotonic()

@@ -4,7 +4,6 @@ import hashlib
 import re
 from collections.abc import Sequence
 from enum import Enum
-from fractions import Fraction
 from functools import lru_cache
 from typing import Annotated, Final, NamedTuple
 
@@ -328,16 +327,19 @@ def average_text(value: int, lots: int) -> str | None:
     """Return an average price with up to 6 decimals, rounded; None without lots."""
     if not lots:
         return None
-    return write_amount(round(Fraction(value * 100, lots)), MONEY_PLACES)
+    units, rest = divmod(value * 100, lots)
+    rounds_up = 2 * rest + units % 2 > lots  # A half goes to the even number.
+    return write_amount(units + rounds_up, MONEY_PLACES)
 
 
 def fills_money(fills: Sequence[OrderFilled]) -> Money:
     """Add fills up; a price is in the terms of the order."""
-    return Money(
-        sum(one.lots for one in fills),
-        sum(one.lots * one.price for one in fills),
-        sum(one.fee for one in fills),
-    )
+    lots = value = fee = 0
+    for one in fills:
+        lots += one.lots
+        value += one.lots * one.price
+        fee += one.fee
+    return Money(lots, value, fee)
 
 
 def total_of(intent: int, money: Money) -> int:
