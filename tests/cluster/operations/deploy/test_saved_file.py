@@ -30,7 +30,7 @@ def deployment(tmp_path: Path) -> Deployment:
     return create_deployment(tmp_path / "data", Plan(3, free_base_port(), "dev"))
 
 
-def said(output: str) -> str:
+def one_line(output: str) -> str:
     return " ".join(output.split())
 
 
@@ -136,7 +136,7 @@ def test_mistake_is_named_with_its_line_and_creates_nothing(
     tmp_path: Path, text: str, mistake: str
 ) -> None:
     (file := tmp_path / "exchange.toml").write_text(text)
-    assert mistake in said(Terminal(tmp_path / "new")("up", str(file), code=1))
+    assert mistake in one_line(Terminal(tmp_path / "new")("up", str(file), code=1))
     assert not (tmp_path / "new").exists()
 
 
@@ -172,7 +172,7 @@ def test_exchange_is_started_changed_and_restored_from_one_file(tmp_path: Path) 
             f'{text}[web]\ncors_origins = ["https://app.example"]\n[limits]\nrate_refill = 77\n'
         )
         assert "- hosts.payer = 127.0.0.1" in old("apply", str(file), "--plan")["plan"]
-        assert "would undo these settings" in said(old("up", str(file), "--detach", code=1))
+        assert "would undo these settings" in one_line(old("up", str(file), "--detach", code=1))
         old("apply", str(file), "--yes")
         assert "payer" not in old("up", "--detach")["programs"]
         assert (
@@ -188,8 +188,8 @@ def test_exchange_is_started_changed_and_restored_from_one_file(tmp_path: Path) 
             ),
         ):
             file.write_text(wrong)
-            assert mistake in said(old("apply", str(file), "--yes", code=1))
-        assert "edit a copy" in said(old("apply", str(old.data / "exchange.toml"), code=1))
+            assert mistake in one_line(old("apply", str(file), "--yes", code=1))
+        assert "edit a copy" in one_line(old("apply", str(old.data / "exchange.toml"), code=1))
         copy = shutil.copy(old.data / "exchange.toml", tmp_path / "copy.toml")  # Without the logo.
         assert old("apply", str(copy), "--plan")["plan"] == ["The file changes nothing."]
         wait_until(lambda: len(list(tmp_path.glob("backups/exchange/*"))) == 2, 60)
@@ -207,7 +207,7 @@ def test_exchange_is_started_changed_and_restored_from_one_file(tmp_path: Path) 
             file.write_text(wrong)
             words = (str(file), "--safe", str(safe), "--from", f"{tmp_path}/x/../backups/")
             (tmp_path / "x").mkdir(exist_ok=True)
-            assert mistake in said(new("restore", *words, code=1))
+            assert mistake in one_line(new("restore", *words, code=1))
             assert not new.data.exists()
 
         (tmp_path / "logo.svg").unlink()
@@ -249,7 +249,7 @@ def test_trial_takes_its_file_again_and_a_wrong_markets_file_changes_nothing(
 
         file.write_text(f'{text}[site]\nname = "Acme"\n')
         markets.write_text(f"{markets.read_text()}Snow,Once?,2020-01-01 00:00 UTC\n")
-        assert "has passed" in said(terminal("apply", str(file), "--yes", code=1))
+        assert "has passed" in one_line(terminal("apply", str(file), "--yes", code=1))
         assert not read_saved(terminal.data).site
         markets.write_text(markets.read_text().replace("2020", "2090"))
         assert "would be created: 1" in terminal("apply", str(file), "--plan")["plan"][-1]
@@ -276,7 +276,7 @@ def test_restore_keeps_later_revocations_and_asks_before_all_api_keys_end(tmp_pa
         words = ("restore", "--safe", str(old.data), "--from", str(store))
 
         away = (key := old.data / "web/server.key").rename(tmp_path / "server.key")
-        assert "ALL API KEYS WOULD END" in said(new(*words, code=1))
+        assert "ALL API KEYS WOULD END" in one_line(new(*words, code=1))
         assert not new.data.exists()
         away.rename(key)
         new(*words)
