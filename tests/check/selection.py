@@ -6,7 +6,6 @@ from functools import cache
 from pathlib import PurePosixPath
 from typing import Final
 
-from tests.released.release import releases
 from tests.support.paths import ROOT
 
 Command = tuple[str, ...]
@@ -49,8 +48,7 @@ def commands_for(changed: Collection[str]) -> list[Command]:
             commands.append(("npm", "ci", "--silent", "--prefix", package))
             commands.append(("npm", "run", "--silent", "--prefix", package, "check"))
     if any(file.startswith(_PRODUCT) and file.endswith(".py") for file in changed):
-        names = ("tests.released", "names", "--release", releases()[-1].name)
-        commands.append((".venv/bin/python", "-m", *names))
+        commands.append((".venv/bin/python", "-m", "tests.released", "names"))
     short = _short_tests(changed)
     commands.append(("make", "test", f"TESTS={' '.join(short)}"))
     if slow := _slow_tests(changed):

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from tests.released.checks import Checks
 from tests.released.installed import Installed
-from tests.released.release import Release, releases
+from tests.released.release import Release, releases, upgraded_release
 from tests.support.suites import is_expected_skip
 
 PARTS = (
@@ -28,8 +28,13 @@ PARTS = (
     "way_out",
     "rolling",
 )
-_OF_THE_NEWEST = ("names", "programs", "rolling")
-"""Data must open for ever. Programs and running clusters must only survive one upgrade."""
+
+
+def _applies(part: str, release: Release) -> bool:
+    """Data must open for ever. Programs and running clusters must only survive one upgrade."""
+    if part == "rolling":
+        return release.name == upgraded_release().name
+    return release.has_programs or part not in {"names", "programs"}
 
 
 def check(release: Release, parts: list[str], *, strict_skips: bool = False) -> bool:
@@ -39,7 +44,7 @@ def check(release: Release, parts: list[str], *, strict_skips: bool = False) -> 
         work = Path(scratch)
         checks = Checks(release, Installed(work / "installed"), work)
         for part in parts:
-            if part not in _OF_THE_NEWEST or release.name == releases()[-1].name:
+            if _applies(part, release):
                 getattr(checks, part)()
     print(f"{release.name}: {checks.report}, in {time.monotonic() - began:.0f} s")
     unexpected = [one for one in checks.report.skips if strict_skips and not is_expected_skip(one)]

@@ -4,8 +4,8 @@ Run it on the day of the release; it takes some minutes. Before that, add to `fi
 state can hold now, to `quorumbook.__all__` what users may import now, to the package `web` what
 is new in the web APIs, and to `exchange` what is new in markets files, tools and backups. It needs
 PostgreSQL, NATS and anvil. Later versions are checked with these files, which never change.
-Then name the release as the newest in `.ci/run`, and delete the three files of the release before
-that only the newest one needs.
+When work on the next release begins, delete `api`, `programs` and `client` of the release before.
+Upgrades are then tested from the new one.
 """
 
 import argparse
@@ -160,7 +160,11 @@ class Addition:
             unpack_cluster(self._release.archive(archive), cluster.data)
             cluster.up()
             time.sleep(seconds)  # Everything that is due happens.
-            return json.loads(cluster.run(self._programs / "state.py", cluster.data))
+            state = json.loads(cluster.run(self._programs / "state.py", cluster.data))
+        for market in state["markets"].values():
+            # The time since the data was stored is an outage, which extends challenge windows.
+            (market["resolution"] or {}).pop("final_at_ns", None)
+        return state
 
     def _histories(self, folder: Path) -> None:
         """Keep whole logs, from the first entry on: of everything, and of the programs."""

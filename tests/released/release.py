@@ -16,7 +16,8 @@
     histories.tar.xz     whole logs
     backup.tar.xz        a backup of node 1
 
-Only the newest release also has what its manual promises to programs:
+The newest release, and the one from which users upgrade to it, also have what their manuals
+promise to programs:
 
     api.json.xz          the documented names, the protocol and the vaults' code: see `surface`
     programs.tar.xz      programs of its users, and its cookbook
@@ -58,8 +59,18 @@ class Release:
         """Return the archive of that name."""
         return self.folder / f"{name}.tar.xz"
 
+    @property
+    def has_programs(self) -> bool:
+        """Whether programs that follow this release's manual must still work."""
+        return self.archive("programs").exists()
+
 
 def releases() -> list[Release]:
     """Return all releases whose files are here, the oldest first."""
     found = [Release(file.parent) for file in RELEASES.glob("*/cluster-data.tar.xz")]
     return sorted(found, key=lambda release: release.read("expected")["made_ns"])
+
+
+def upgraded_release() -> Release:
+    """Return the release from which a running exchange can be upgraded to this version."""
+    return next(release for release in releases() if release.has_programs)

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tests.released.installed import BrokenError, Cluster, Installed, await_end, replayed
-from tests.released.release import releases
+from tests.released.release import upgraded_release
 from tests.support.paths import ROOT
 
 _TRADER: Final = Path(__file__).with_name("steady_orders.py")
@@ -150,7 +150,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="rolling-") as scratch:
         work = Path(scratch)
         try:
-            sources = runnable_sources(releases()[-1].name, work / "sources")
+            sources = runnable_sources(upgraded_release().name, work / "sources")
         except UnavailableError as reason:
             print(json.dumps({"ok": True, "skipped": str(reason)}))
             return 0

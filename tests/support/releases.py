@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.releases.installing import hash_of, pack
-from tests.released.release import releases
+from tests.released.release import upgraded_release
 from tests.support.paths import ROOT
 
 _COPIED = ("config/deployment", "config/monitoring", "config/requirements", "cluster/releases")
@@ -39,7 +39,7 @@ def commit_release(checkout: Path, version: str, files: Mapping[str, str] | None
 
 def unpack_released(folder: Path, *paths: str) -> None:
     """Write the sources of the last release. Skip the test if this clone lacks them."""
-    commit = releases()[-1].name
+    commit = upgraded_release().name
     words = ["git", "-C", str(ROOT), "archive", commit, *paths]
     packed = subprocess.run(words, capture_output=True, check=False)
     if packed.returncode:

@@ -83,6 +83,15 @@ period = "7d"
 first = 2036-01-07T00:00:00Z
 rule = "up or down"
 challenge = "1h"
+
+[[series]]
+name = "ranges"
+title = "Bitcoin price at {end:%Y-%m-%d %H:%M %Z}?"
+period = "1h"
+first = 2036-01-07T00:00:00Z
+ranges = 5
+step = "0.5%"
+source = { simulated = "BTC", around = 100000 }
 """
 
 

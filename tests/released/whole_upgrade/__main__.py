@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from tests.released.installed import BrokenError, Installed
-from tests.released.release import releases
+from tests.released.release import upgraded_release
 from tests.released.report import StepFailedError, StepReport
 from tests.released.rolling import UnavailableError, runnable_sources
 from tests.released.whole_upgrade import play, real
@@ -32,7 +32,7 @@ def main() -> int:
     parser.add_argument("--rate", type=int, default=_RATE, help="orders a second")
     parser.add_argument("--keep", type=Path, help="a new folder that keeps data and logs")
     given = parser.parse_args()
-    release = releases()[-1].name
+    release = upgraded_release().name
     report = StepReport()
     with tempfile.TemporaryDirectory(prefix="upgrade-") as scratch:
         for kind in [given.kind] if given.kind else _UPGRADES:

@@ -10,7 +10,6 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.services.history.rebuild import rebuild
 from quorumbook.node.domain.entries import NEWEST_RULES
-from quorumbook.node.rules_build import RELEASED_RULES
 from tests.cluster.services.history.kills import TABLES, counts, digest
 from tests.released.installed import SECONDS_MAX, BrokenError, Cluster, replayed
 from tests.released.report import Report
@@ -101,9 +100,10 @@ def move(cluster: Cluster, expected: frozenset[str], *words: str) -> Iterator[st
 
 def upgrade(cluster: Cluster, expected: frozenset[str]) -> Iterator[str]:
     """Upgrade these processes. The rules must stay as they are."""
+    before = cluster.ask("config", "rules")["rules"]
     yield from move(cluster, expected, "upgrade", "--keep-rules")
     rules = cluster.ask("config", "rules")
-    if rules != {"rules": RELEASED_RULES, "newest": dict.fromkeys("123", NEWEST_RULES)}:
+    if rules != {"rules": before, "newest": dict.fromkeys("123", NEWEST_RULES)}:
         yield f"`config rules` says {rules}"
 
 
