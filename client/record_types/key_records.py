@@ -66,7 +66,10 @@ class VoteRecord(NamedTuple):
     expiry_ns: int
     """Time at which the vote ends."""
     topic: int
-    """The stop, pause or halt that the command is about, or 0; a new one deletes the vote."""
+    """The stop, pause, halt or event's result that the command is about, or 0.
+
+    A new one, or a dispute, deletes the vote.
+    """
     length: int
     """Length of the command's body."""
     body: bytes

@@ -128,7 +128,7 @@ OUTAGES_EXTEND_WINDOWS: Final = 9
 WHOLE_EVENTS: Final = 9
 """One command, and so one vote, closes all markets of an event or proposes all their results."""
 DISPUTES_END_DECISION_VOTES: Final = 9
-"""A key's dispute deletes the waiting votes to decide a market of the same event."""
+"""A key's dispute deletes the waiting votes to decide or void a market of the same event."""
 STUCK_EXITS_END: Final = 9
 """The switch to these rules answers every exit again, because rules 5 to 7 could leave one open."""
 SILENT_SETTLERS_STOP_ORDERS: Final = 9

@@ -1524,7 +1524,7 @@ class CommandEncoders(FrameBuffer):
         Sets what all staff together may do in any 24 hours. Both limits are 0 at first.
 
         - `collateral`: micro-USDC of collateral in the markets whose results they give; an
-          exclusive event counts once, with all its collateral
+          exclusive event counts with all its collateral, for each elimination and for its winner
         - `maker_budget`: micro-USDC of liquidity that they give with MAKER_FUND
         """
         out = self._begin(commands.STAFF_LIMITS_SET_SIZE, commands.STAFF_LIMITS_SET)
@@ -1594,7 +1594,7 @@ class CommandEncoders(FrameBuffer):
         - `evidence`: hash of the evidence
         - `markets`: up to 40 markets, each an i32, in rising order and filled with zeros
         - `withdrawn`: likewise up to 12 eliminated outcomes whose result is not final; they lose
-          it, and trade again unless they have closed
+          it, and trade again unless they have closed, which only an event of staff allows
         """
         assert len(evidence) == 32
         assert len(markets) == 160
