@@ -49,6 +49,6 @@ def command(
     result = operators_result(lead_here(file, operator, Request(anew=anew), certificate))
     with failures_explained():
         if left := finish(operator, file):
-            print_lines(*result.text, err=True)
+            print_lines(*map(str, result.text), err=True)
             raise unfinished_error(left, "the launch")
     return result
