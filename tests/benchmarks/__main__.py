@@ -24,6 +24,7 @@ PARTS: Final = {
     "final": ("final.loads", "thousands of logged-in pages"),
     "crowd": ("crowd.joints", "visitors and viewers among a million wallets"),
     "routes": ("routes.probing", "the requests that hold the web's event loop longest"),
+    "interfaces": ("interfaces.ranking", "the features of every interface, by their wasted time"),
     "neighbours": ("neighbours.phases", "what a greedy client costs honest ones"),
     "memory": ("memory", "the memory of a resting order"),
     "history_size": ("history_size", "the bytes of a user, a fill and a requote"),

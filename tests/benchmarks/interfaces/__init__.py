@@ -1,0 +1,1 @@
+"""Every interface that users call, with a small and a large input, nearby and far away."""
