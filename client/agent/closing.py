@@ -1,6 +1,8 @@
 """The tool that closes positions. Its docstring is what a model learns about it."""
 
+import asyncio
 import time
+from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from decimal import Decimal
 from typing import Annotated, Final
@@ -25,9 +27,12 @@ from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.market_answers import halt_in, read_pauses, titles
 from quorumbook.client.agent.reading import AnyMarket
 from quorumbook.client.agent.tickets import TICKET_SECONDS
+from quorumbook.client.pipelining import each_after_first, together
 from quorumbook.client.web.requests import ApiError, Json
 
 SLIPPAGE: Final = 0.1
+_SALES_AT_ONCE: Final = 8
+"""Their reads fit the 20 connections that the pool keeps open."""
 _Slippage = Annotated[
     float, Field(ge=0, le=1, description="Sell at most this many USDC a share below the best bid")
 ]
@@ -93,23 +98,31 @@ class ClosingTool:
             for outcome, shares in (("yes", one.yes), ("no", one.no))
             if market in {0, one.market} and shares
         ]
-        sales: list[Json] = []
         is_reachable = True
-        for number, outcome, shares in held:
+        # A sale of YES changes the book in which NO is sold.
+        turns: defaultdict[int, asyncio.Lock] = defaultdict(asyncio.Lock)
+
+        async def sell(position: tuple[int, str, Decimal]) -> Json:
+            async with turns[position[0]]:
+                return await try_to_sell(*position)
+
+        async def try_to_sell(number: int, outcome: str, shares: Decimal) -> Json:
+            nonlocal is_reachable
             sale: Json = {"market": number, "outcome": outcome}
             unsold = {"sold_shares": "0", "unsold_shares": amount_text(shares)}
             if not is_reachable:
-                sales.append(sale | unsold | {"reason": "Not tried. Call close_position again."})
-                continue
+                return sale | unsold | {"reason": "Not tried. Call close_position again."}
             try:
                 sale |= await self._sell(number, outcome, shares, slippage, worst_price)
             except ApiError as error:
-                is_reachable = error.status == "rejected"
+                is_reachable &= error.status == "rejected"
                 if error.status == "unknown":
                     sale["reason"] = "The sale may have happened. See list_positions."
                 else:
                     sale |= unsold | {"reason": explain(error)}
-            sales.append(sale)
+            return sale
+
+        sales = await each_after_first(sell, held, _SALES_AT_ONCE)
         return answer(
             notice=UNTRUSTED_NOTICE if sales else None,
             closed=cancelled.waiting is None
@@ -125,8 +138,10 @@ class ClosingTool:
     ) -> Json:
         """Sell one outcome, and return what that came to. Raises ApiError."""
         api = self._exchange.api
-        shown = await self._exchange.client.market(market)
-        reason, placed = halt_in(await read_pauses(api, market), shown), None
+        shown, pauses = await together(
+            self._exchange.client.market(market), read_pauses(api, market)
+        )
+        reason, placed = halt_in(pauses, shown), None
         if shown.state in {"closed", "resolved", "voided"}:
             reason = "The market has closed. Its shares pay out when its result is final."
         elif reason is None:

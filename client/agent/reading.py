@@ -28,6 +28,7 @@ from quorumbook.client.agent.market_answers import (
     titles_in,
     whole_market,
 )
+from quorumbook.client.pipelining import together
 from quorumbook.client.search_words import words_of
 from quorumbook.client.web import answers
 from quorumbook.client.web.requests import ApiError, Json, WebApi
@@ -89,8 +90,8 @@ class ReadingTools:
             for event in found["data"]
         ]
         listed = [read(one, answers.Market) for _, markets in chosen for one in markets]
-        shown = {one.id: one for one in await _without_own_prices(api, listed)}
-        pauses = await read_pauses(api)
+        of_others, pauses = await together(_without_own_prices(api, listed), read_pauses(api))
+        shown = {one.id: one for one in of_others}
         events = [
             short_event(event, [shown[one["id"]] for one in markets], pauses)
             for event, markets in chosen
@@ -106,7 +107,7 @@ class ReadingTools:
         """List the markets of an event that has more than a search shows."""
         api = self._exchange.api
         found = await self._exchange.client.markets_in(event, limit=limit, cursor=cursor)
-        shown, pauses = await _without_own_prices(api, found), await read_pauses(api)
+        shown, pauses = await together(_without_own_prices(api, found), read_pauses(api))
         markets = [short_market(one, pauses) for one in shown]
         return page("markets", markets, found.next_cursor, notice=UNTRUSTED_NOTICE)
 
@@ -116,8 +117,11 @@ class ReadingTools:
         It also says if trading is halted, and which texts were changed after trading began.
         """
         api, client = self._exchange.api, self._exchange.client
-        (one,) = await _without_own_prices(api, [await client.market(market)])
-        fields = whole_market(one, await client.event(one.event), await read_pauses(api, market))
+        found = await client.market(market)
+        (one,), event, pauses = await together(
+            _without_own_prices(api, [found]), client.event(found.event), read_pauses(api, market)
+        )
+        fields = whole_market(one, event, pauses)
         return answer(notice=UNTRUSTED_NOTICE, **fields)
 
     async def get_book(
@@ -128,15 +132,17 @@ class ReadingTools:
         Each level is [USDC a share, shares]. Your own orders are left out.
         """
         api = self._exchange.api
-        shown = await self._exchange.client.market(market)
-        book = await book_of_others(api, market, levels + 1, await open_orders(api, market))
+        shown, own, pauses = await together(
+            self._exchange.client.market(market), open_orders(api, market), read_pauses(api, market)
+        )
+        book = await book_of_others(api, market, levels + 1, own)
         sell, buy = ([list(map(amount_text, one)) for one in side] for side in book.of(outcome))
         return answer(
             notice=UNTRUSTED_NOTICE,
             market=market,
             untrusted=titles(shown),
             outcome=outcome,
-            halt=condition(shown, await read_pauses(api, market)).get("halt"),
+            halt=condition(shown, pauses).get("halt"),
             you_can_buy=buy[:levels],
             you_can_sell=sell[:levels],
             complete=max(len(buy), len(sell)) <= levels,

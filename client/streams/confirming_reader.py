@@ -58,6 +58,7 @@ class ConfirmingReader(Reader):
         fields = self._comparison.subjects.get(subject)
         if fields is None:
             return await ask_own(subject, number, identifier, cursor=cursor)
+        self._two_nodes.prepare()
         question = subject, number, identifier, cursor
         outcome = await _outcome(partial(ask_own, subject, number, identifier, cursor=cursor))
         log_index = outcome.log_index if isinstance(outcome, Answer) else 0

@@ -132,10 +132,7 @@ class Reader:
             return self._connection
         if self._closing:
             raise NotConnectedError(CLOSED)
-        if self._connecting is None:
-            self._connecting = asyncio.ensure_future(self._connect())
-            self._connecting.add_done_callback(self._connect_done)
-        connecting = self._connecting
+        connecting = self._logging_in()
         try:
             return await asyncio.shield(connecting)
         except asyncio.CancelledError:
@@ -143,6 +140,18 @@ class Reader:
             if connecting.cancelled() and asking is not None and not asking.cancelling():
                 raise NotConnectedError(CLOSED) from None  # It was not who asks.
             raise
+
+    def connect_soon(self) -> None:
+        """Begin to log in, so that a later query need not wait for all of it."""
+        self.binding.check()
+        if self._connection is None and not self._closing:
+            self._logging_in()
+
+    def _logging_in(self) -> asyncio.Task[Connection]:
+        if self._connecting is None:
+            self._connecting = asyncio.ensure_future(self._connect())
+            self._connecting.add_done_callback(self._connect_done)
+        return self._connecting
 
     async def close(self) -> None:
         """Log out and end all subscriptions."""

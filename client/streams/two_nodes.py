@@ -65,6 +65,7 @@ class TwoNodes:
             for one in nodes.configured
         }
         self._switch_asked_at: float | None = None
+        self._is_prepared = False
         self.is_misled = False
         """Whether the program has believed one node for too long, and so may sign nothing."""
 
@@ -83,8 +84,16 @@ class TwoNodes:
         for reader in self._readers.values():
             reader.open()
 
+    def prepare(self) -> None:
+        """Log in everywhere while the first query is on its way. Its answer will be checked."""
+        if not self._is_prepared and self.is_possible:
+            self._is_prepared = True
+            for reader in self._readers.values():
+                reader.connect_soon()
+
     async def close(self) -> None:
         """Log out everywhere."""
+        self._is_prepared = False
         await asyncio.gather(*(reader.close() for reader in self._readers.values()))
 
     async def are_needed(self, log_index: int) -> bool:

@@ -32,6 +32,10 @@ class KnownNodes(Sequence[Address]):
         """Whether any node has told a client with `two_nodes` that commands must be signed."""
         self.unconfirmed_at_ns = 0
         """When such a client last believed one node; 0 for never."""
+        self.resumes = False
+        """Whether a client's first login goes to `last_entered`. That suits a short program, whose
+        clients all need the leader. Otherwise streams would burden the leader."""
+        self.last_entered: Address | None = None
         self._switch_file: Path | None = None
 
     @classmethod

@@ -128,6 +128,9 @@ class LeaderFinder:
         Raises NotConnectedError when none did within `seconds`; errors of `log_in` other than
         LoginFailedError and RedirectedError pass through.
         """
+        last = self._known.last_entered
+        if self._known.resumes and not self._let_in_at and last in self._addresses:
+            self.prefer(last)
         try:
             async with asyncio.timeout(seconds):
                 await self._rest()
@@ -147,6 +150,7 @@ class LeaderFinder:
                         else:
                             self.trouble = ""
                             self._failed.discard(self.first)
+                            self._known.last_entered = self.first
                             self._let_in_at = asyncio.get_running_loop().time()
                             return found
                     rounds += 1

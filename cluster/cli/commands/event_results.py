@@ -33,6 +33,7 @@ from quorumbook.cluster.runtime.parsing.joiners import without_joiners
 from quorumbook.cluster.runtime.venue.results import (
     Step,
     proposed_price,
+    results_of,
     steps_for,
     take,
     void_prices_of,
@@ -213,8 +214,8 @@ def _resolve(
         with office_of(data, client) as office:
             keep = partial(keep_evidence, office, decision.question, decision.prices, evidence)
             await with_texts(_send(office, decision, digest), keep)
-        pending = [await client.queries.resolution(one) for one in decision.prices]
-        return max((one.final_at_ns for one in pending if one), default=0), not any(pending)
+        pending = (await results_of(client, decision.prices)).values()
+        return max((one.final_at_ns for one in pending), default=0), not pending
 
     final_at_ns, is_final = trade(data, work)
     until = f"final at {at_text(final_at_ns)}; until then, `quorumbook event correct` changes it"
@@ -282,11 +283,14 @@ async def _decision(
     else:
         chosen = winners_in(question, winners)
         prices = {market: PRICE_SCALE if market in chosen else 0 for market in numbers}
-    proposed = {one: proposed_price(await client.queries.resolution(one)) for one in prices}
+    results = await results_of(client, prices)
+    proposed = {number: proposed_price(found) for number, found in results.items()}
     before = {number: price for number, price in proposed.items() if price is not None}
     has_one_winner = bool(stake.event.exclusive) and winners is not None
     is_protected = bool((await protection_of(client)).operators)
-    steps = await steps_for(client, prices, exclusive=has_one_winner, waits_for_votes=is_protected)
+    steps = await steps_for(
+        client, prices, exclusive=has_one_winner, waits_for_votes=is_protected, results=results
+    )
     return Decision(stake, question, prices, before, steps, voids=winners is None)
 
 

@@ -1,14 +1,16 @@
 """`quorumbook market`: creates markets, changes their state and shows them."""
 
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from functools import partial
 from pathlib import Path
 
 import click
 
 from quorumbook.client import Client, Reply
-from quorumbook.client.record_types.life_records import TimersRecord, TimesRecord
+from quorumbook.client.pipelining import together
+from quorumbook.client.record_types.life_records import TermsRecord, TimersRecord, TimesRecord
+from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.cli.commands.market_settings import COMMANDS
 from quorumbook.cluster.cli.commands.options.amounts import Tick
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
@@ -360,15 +362,22 @@ def show(market: int, *, data: Path) -> Result:
     Example: quorumbook market show 1 --json
     """
 
-    async def work(client: Client) -> tuple[MarketTemplate, TimesRecord, TimersRecord, Titles]:
-        times = await client.queries.market_times(market) or TimesRecord(market, 0, 0, 0)
-        timers = await client.queries.market_timers(market) or TimersRecord()
-        model = await model_of(client, market)
-        return model, times, timers, await titles_of(data, client, [model[0]])
+    async def work(
+        client: Client,
+    ) -> tuple[MarketTemplate, TimesRecord, TimersRecord, TermsRecord, int, Titles]:
+        queries = client.queries
+        model, times, timers, terms, delay_ns = await together(
+            model_of(client, market),
+            queries.market_times(market),
+            queries.market_timers(market),
+            queries.market_terms(market),
+            queries.taker_delay(market),
+        )
+        assert terms is not None
+        times, timers = times or TimesRecord(market, 0, 0, 0), timers or TimersRecord()
+        return model, times, timers, terms, delay_ns, await titles_of(data, client, [model[0]])
 
-    (found, rules, limits), times, timers, titles = read(data, work)
-    terms = read(data, lambda client: client.queries.market_terms(market))
-    assert terms is not None
+    (found, rules, limits), times, timers, terms, delay_ns, titles = read(data, work)
     all_rules = {**rules._asdict(), **times._asdict(), **timers._asdict()}
     text = [
         grid_text(found.tick, rules, currency()),
@@ -376,7 +385,7 @@ def show(market: int, *, data: Path) -> Result:
         times_text(times, timers),
         terms_text(terms),
     ]
-    if delay_ns := read(data, lambda client: client.queries.taker_delay(market)):
+    if delay_ns:
         text.append(delay_text(delay_ns))
     if limits is None:
         text.append("trading limits are not shown, because this key may not read them")
@@ -409,15 +418,18 @@ def list_markets(event: int, state: str | None, part: str, *, page: Page, data: 
     Example: quorumbook market list --state open --name rain
     """
     archived = state in {None, "resolved", "voided"}
-    markets = read(data, lambda client: client.queries.markets(event, archived=archived))
-    wanted = [one for one in markets if state in {None, state_of(one)}]
-    titles = Titles({}, {})
-    if part:
-        titles = read(data, lambda client: titles_of(data, client, wanted))
+
+    async def work(client: Client) -> tuple[Sequence[MarketRecord], Titles]:
+        markets = await client.queries.markets(event, archived=archived)
+        wanted = [one for one in markets if state in {None, state_of(one)}]
+        if not part:
+            shown = page.of(wanted, lambda one: one.number)
+            return shown, await titles_of(data, client, list(shown))
+        titles = await titles_of(data, client, wanted)
         wanted = [one for one in wanted if name_key(part) in name_key(titles.of(one))]
-    found = page.of(wanted, lambda one: one.number)
-    if not part:
-        titles = read(data, lambda client: titles_of(data, client, list(found)))
+        return page.of(wanted, lambda one: one.number), titles
+
+    found, titles = read(data, work)
     return Result(
         (as_dict(one, titles.of(one)) for one in found),
         Table(COLUMNS, (row(one, titles.of(one)) for one in found)),

@@ -21,7 +21,6 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.runtime.local.deployment import open_deployment, read_key
 from quorumbook.cluster.runtime.local.own_key import own_key_file, substitute_advice
 from quorumbook.cluster.runtime.local.staff_folder import authorities_of, read_access
-from quorumbook.cluster.runtime.local.status import why_unserved
 from quorumbook.cluster.runtime.output.error_hints import advised
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError, reason_of
 from quorumbook.cluster.runtime.venue.votes import id_text, waiting_commands
@@ -52,6 +51,8 @@ _routes: list[Route | None] = [None]
 _unconfirmed_at_ns: dict[Path, int] = {}
 """By folder, when one node was last believed. A command may read with one client, and sign with
 the next."""
+_last_entered: dict[Path, Address | None] = {}
+"""By folder, where the last client ended up. So a command looks for the leader only once."""
 
 
 @contextmanager
@@ -114,6 +115,7 @@ def _run[T](data: Path, key: str, work: Callable[[Client], Awaitable[T]], *, ope
         known = KnownNodes.of(nodes)
         known.remember_switch_in(data)
         known.unconfirmed_at_ns = _unconfirmed_at_ns.get(data, 0)
+        known.resumes, known.last_entered = True, _last_entered.get(data)
         client = Client(known, signing, tls=authorities, two_nodes=True)
         try:
             if opened:
@@ -125,6 +127,7 @@ def _run[T](data: Path, key: str, work: Callable[[Client], Awaitable[T]], *, ope
             raise
         finally:
             _unconfirmed_at_ns[data] = known.unconfirmed_at_ns
+            _last_entered[data] = known.last_entered
             await client.close()
 
     advice = substitute_advice(data) if key == OPERATOR else ""
@@ -141,6 +144,8 @@ def _run[T](data: Path, key: str, work: Callable[[Client], Awaitable[T]], *, ope
             and advice
         ):
             raise DeploymentError(f"{error}; {advice}") from error
+        from quorumbook.cluster.runtime.local.status import why_unserved  # urllib3 loads slowly.
+
         reasons = [] if _routes[-1] or read_access(data) else why_unserved(open_deployment(data))
         raise DeploymentError("; ".join([str(error), *reasons])) from error
     except ClientError as error:

@@ -6,6 +6,7 @@ from quorumbook.client import Client, Reply
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.node.domain.limits import Limit
@@ -24,7 +25,7 @@ class MarketTemplate(NamedTuple):
 
 async def market_with_rules(client: Client, market: int) -> tuple[MarketRecord, RulesRecord]:
     """Return a market and its rules, which every key may read. Raises DeploymentError."""
-    known, rules = await client.queries.market(market), await client.queries.rules(market)
+    known, rules = await together(client.queries.market(market), client.queries.rules(market))
     if known is None or rules is None:
         raise DeploymentError(f"there is no market {market}")
     return known, rules

@@ -1,11 +1,12 @@
 """The commands that give closed markets a result, whatever has been proposed or disputed so far."""
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from enum import Enum
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -17,6 +18,9 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
 """A window that ends this soon may be over when the command arrives."""
+
+Results = Mapping[int, ResolutionRecord]
+"""By market."""
 
 
 class Action(Enum):
@@ -82,6 +86,17 @@ async def step_for(
     A result that `waits_for_votes` disputes the one that it replaces, or that could be paid first.
     """
     found = await client.queries.resolution(market)
+    return await _step(client, market, price, found, waits_for_votes=waits_for_votes)
+
+
+async def _step(
+    client: Client,
+    market: int,
+    price: int,
+    found: ResolutionRecord | None,
+    *,
+    waits_for_votes: bool,
+) -> Step | None:
     if found is not None and found.stage == ResolutionStage.PROPOSED and found.price == price:
         return None
     # Resolvers would dispute a new proposal and restore their own. They respect a decision.
@@ -103,19 +118,33 @@ async def step_for(
     return Step(market, price, action, is_over and not starts_window)
 
 
+async def results_of(client: Client, markets: Iterable[int]) -> Results:
+    """Return what is attested, proposed or disputed in these markets."""
+    return {one.market: one for one in await each(client.queries.resolution, markets) if one}
+
+
 async def steps_for(
-    client: Client, prices: Mapping[int, int], *, exclusive: bool, waits_for_votes: bool = False
+    client: Client,
+    prices: Mapping[int, int],
+    *,
+    exclusive: bool,
+    waits_for_votes: bool = False,
+    results: Results | None = None,
 ) -> list[Step]:
-    """Return how the unsettled markets of an event get these prices.
+    """Return how the unsettled markets of an event get these prices. `results` saves reading them.
 
     In an exclusive event, the winner's step is the last one, and others need one only to take back
     what was proposed for them.
     """
-    steps = [
-        step
-        for market, price in prices.items()
-        if (step := await step_for(client, market, price, waits_for_votes=waits_for_votes))
-    ]
+    known = await results_of(client, prices) if results is None else results
+
+    async def step_of(market: int) -> Step | None:
+        price, found = prices[market], known.get(market)
+        if exclusive and price != PRICE_SCALE and proposed_price(found) is None:
+            return None
+        return await _step(client, market, price, found, waits_for_votes=waits_for_votes)
+
+    steps = [step for step in await each(step_of, prices) if step]
     if not exclusive:
         return steps
     winning = [one for one in steps if one.price == PRICE_SCALE]
@@ -124,9 +153,7 @@ async def steps_for(
     losing = [
         one
         for one in steps
-        if one.price != PRICE_SCALE
-        and proposed_price(await client.queries.resolution(one.market)) is not None
-        and not (replaces and one.action is Action.PROPOSE)
+        if one.price != PRICE_SCALE and not (replaces and one.action is Action.PROPOSE)
     ]
     return [*losing, *winning]
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.services.markets.directory import Directory
@@ -27,35 +28,41 @@ _NAMED_MAX: Final = 10
 
 async def ignored_edits(
     client: Client, listings: Sequence[Listing], before: MarketsFile | None
-) -> AsyncIterator[str]:
-    """Yield a note for each row that creates nothing, although it differs from its market.
+) -> list[str]:
+    """Return a note for each row that creates nothing, although it differs from its market.
 
     Only the earlier file, `before`, shows an edit of a picture, or of a time like "in 30d".
     """
     events = before.events if before else ()
     earlier = {market_key(event, one): one for event in events for one in event.markets}
-    for one in listings:
-        for plan in one.plan.markets:
-            found, old = one.markets.get(plan.name), earlier.get(market_key(one.plan, plan))
-            if found is None or one.event is None or plan.name in one.unfinished:
-                continue
-            edited = _edited_columns(plan, old) if old else set()
-            where = f"{plan.place.file}, line {plan.place.line}"
-            where += f': market {found.number}, "{plan.title}",'
-            if found.state in _OVER:
-                is_paid = found.state in RESOLVED
-                if edited or plan.closes_ns > time.time_ns() or (is_paid and not plan.closes_ns):
-                    state = "paid out" if is_paid else "closed"
-                    yield f"{where} is {state}, so this row creates nothing. {_AGAIN}"
-                continue
-            columns = edited & {"picture", *plan.spans} | await _other_columns(client, plan, found)
-            if bool(one.event.exclusive) != one.plan.exclusive:
-                columns.add("exclusive")
-            for column in sorted(columns):
-                advice = _ADVICE.get(column, "undo the edit")
-                yield f"{where} keeps what it has as {column}; {advice}. {_AGAIN}"
-            if old and old.terms.liquidity and not plan.terms.liquidity:
-                yield f"{where} has no `liquidity` any more, so the market maker leaves it"
+
+    async def notes_on(one: Listing, plan: MarketPlan) -> AsyncIterator[str]:
+        found, old = one.markets.get(plan.name), earlier.get(market_key(one.plan, plan))
+        if found is None or one.event is None or plan.name in one.unfinished:
+            return
+        edited = _edited_columns(plan, old) if old else set()
+        where = f"{plan.place.file}, line {plan.place.line}"
+        where += f': market {found.number}, "{plan.title}",'
+        if found.state in _OVER:
+            is_paid = found.state in RESOLVED
+            if edited or plan.closes_ns > time.time_ns() or (is_paid and not plan.closes_ns):
+                state = "paid out" if is_paid else "closed"
+                yield f"{where} is {state}, so this row creates nothing. {_AGAIN}"
+            return
+        columns = edited & {"picture", *plan.spans} | await _other_columns(client, plan, found)
+        if bool(one.event.exclusive) != one.plan.exclusive:
+            columns.add("exclusive")
+        for column in sorted(columns):
+            advice = _ADVICE.get(column, "undo the edit")
+            yield f"{where} keeps what it has as {column}; {advice}. {_AGAIN}"
+        if old and old.terms.liquidity and not plan.terms.liquidity:
+            yield f"{where} has no `liquidity` any more, so the market maker leaves it"
+
+    async def read(row: tuple[Listing, MarketPlan]) -> list[str]:
+        return [note async for note in notes_on(*row)]
+
+    rows = ((one, plan) for one in listings for plan in one.plan.markets)
+    return [note for notes in await each(read, rows) for note in notes]
 
 
 def refuse_edited_curves(listings: Sequence[Listing], before: MarketsFile | None) -> None:

@@ -7,12 +7,14 @@ with, and for a market with safeguards the log has a digest of it.
 import asyncio
 from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 import orjson
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number
+from quorumbook.client.pipelining import each
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.services.markets.directory import Directory, Listed
 from quorumbook.cluster.services.markets.file import MarketsFile
@@ -52,9 +54,8 @@ async def refuse_edited_rules(
         matches = [one for one in directory.listed.values() if one.plan.match]
         await _check_matches(client, matches, catalogue)
     # Where the catalogue agrees with the file, a market that differs is false, and stops no other.
-    for one in listed:
-        if one.plan.place not in unedited:
-            await sold_rule(client, one)
+    unchecked = (one for one in listed if one.plan.place not in unedited)
+    await each(partial(sold_rule, client), unchecked)
     return listed
 
 

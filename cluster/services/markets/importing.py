@@ -4,8 +4,11 @@ import asyncio
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from functools import partial
+from typing import Final
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
 from quorumbook.cluster.runtime.catalogue.questions import is_question
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Kind, Subjects
@@ -32,6 +35,9 @@ from quorumbook.cluster.services.markets.texts import CatalogueAccess, is_correc
 from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+
+_EVENTS_AT_ONCE: Final = 4
+"""Opening an event takes about three times as many round trips as creating it."""
 
 
 @dataclass(slots=True)
@@ -75,7 +81,7 @@ async def plan_import(
     require_movable_markets(file, status)
     _require_tournaments(file, status)
     running = await refuse_edited_rules(client, file, catalogue)
-    listings = [await steps.survey(client, event) for event in file.events]
+    listings = await each(partial(steps.survey, client), file.events)
     planned = Import(client.cluster_id, listings, list(file.notes))
     if any(one.event is None for one in listings):
         if not is_staff(client):
@@ -102,7 +108,7 @@ async def plan_import(
     planned.notes += await _other_delays(client, listings)
     planned.notes += await _other_minimums(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
-    planned.notes += [one async for one in ignored_edits(client, listings, before)]
+    planned.notes += await ignored_edits(client, listings, before)
     wanted = [market for one in listings for market in _without_picture(one, entries)]
     planned.pictures, failed = await asyncio.to_thread(load_pictures, [*wanted, *samples])
     planned.notes += failed
@@ -129,13 +135,27 @@ async def run_import(
         with catalogue.writing() as transaction:
             steps.describe(transaction, planned.cluster_id, one, planned.pictures)
 
-    for count, one in enumerate(planned.listings, start=1):
-        progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
-        await steps.create(client, one)
-        await asyncio.to_thread(describe, one)
-        if has_fundings and one.unfinished and (funds_maker or one.plan.spares):
-            await fund(client, one)
-        await steps.finish(client, one)
+    # Events are created in turn, so their numbers follow the file. Meanwhile earlier ones open.
+    turn, has_failed = asyncio.Lock(), False
+
+    async def add(numbered: tuple[int, Listing]) -> None:
+        nonlocal has_failed
+        count, one = numbered
+        try:
+            async with turn:
+                if has_failed:
+                    return
+                progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
+                await steps.create(client, one)
+                await asyncio.to_thread(describe, one)
+            if has_fundings and one.unfinished and (funds_maker or one.plan.spares):
+                await fund(client, one)
+            await steps.finish(client, one)
+        except BaseException:
+            has_failed = True
+            raise
+
+    await each(add, enumerate(planned.listings, start=1), _EVENTS_AT_ONCE)
 
 
 def _require_tournaments(file: MarketsFile, status: StatusRecord) -> None:
@@ -231,11 +251,8 @@ async def _match_titles(
     """Find the markets whose title was corrected; return the entries of all that exists."""
     events = {one.event.number: one.event for one in planned.listings if one.event}
     markets = {found.number: found for one in planned.listings for found in one.markets.values()}
-    others = {
-        one.event.number: await client.queries.markets(one.event.number)
-        for one in planned.listings
-        if one.event and one.missing
-    }
+    growing = [one.event.number for one in planned.listings if one.event and one.missing]
+    others = dict(zip(growing, await each(client.queries.markets, growing), strict=True))
     markets |= {found.number: found for records in others.values() for found in records}
     subjects = Subjects(planned.cluster_id, events, markets)
     entries = await asyncio.to_thread(catalogue.entries, subjects)
@@ -322,30 +339,38 @@ def _differences(listings: list[Listing], entries: dict[Key, Entry]) -> Iterator
                 yield f"{where} keeps what it has as {', '.join(other)}; see `quorumbook {command}`"
 
 
-async def _other_minimums(client: Client, listings: list[Listing]) -> list[str]:
+def _finished(listings: list[Listing]) -> list[tuple[MarketPlan, int]]:
+    """Return the rows whose markets are complete and not paid out, each with its number."""
     return [
-        f"{plan.place.of('min_shares')}: market {found.number} keeps the minimum sizes that it "
-        "has; `quorumbook market grid` changes them"
+        (plan, found.number)
         for one in listings
         for plan in one.plan.markets
-        if plan.terms.min_lots or plan.terms.min_value
         if plan.name not in one.unfinished
         if (found := one.markets.get(plan.name)) and found.state not in RESOLVED
-        if (rules := await client.queries.rules(found.number))
+    ]
+
+
+async def _other_minimums(client: Client, listings: list[Listing]) -> list[str]:
+    rows = [row for row in _finished(listings) if row[0].terms.min_lots or row[0].terms.min_value]
+    all_rules = await each(client.queries.rules, (number for _, number in rows))
+    return [
+        f"{plan.place.of('min_shares')}: market {number} keeps the minimum sizes that it "
+        "has; `quorumbook market grid` changes them"
+        for (plan, number), rules in zip(rows, all_rules, strict=True)
+        if rules
         if rules.min_value != plan.terms.min_value
         or (plan.terms.is_minimum_given and rules.min_lots != plan.terms.min_lots)
     ]
 
 
 async def _other_delays(client: Client, listings: list[Listing]) -> list[str]:
+    rows = [row for row in _finished(listings) if row[0].terms.taker_delay_ns]
+    delays_ns = await each(client.queries.taker_delay, (number for _, number in rows))
     return [
-        f"{plan.place.of('taker_delay')}: market {found.number} keeps the delay that it has; "
+        f"{plan.place.of('taker_delay')}: market {number} keeps the delay that it has; "
         "`quorumbook market delay` changes it"
-        for one in listings
-        for plan in one.plan.markets
-        if plan.terms.taker_delay_ns and plan.name not in one.unfinished
-        if (found := one.markets.get(plan.name)) and found.state not in RESOLVED
-        if await client.queries.taker_delay(found.number) != plan.terms.taker_delay_ns
+        for (plan, number), delay_ns in zip(rows, delays_ns, strict=True)
+        if delay_ns != plan.terms.taker_delay_ns
     ]
 
 

@@ -6,11 +6,13 @@ once for each key. The times of a market come last, so a market that has them is
 
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Final
 
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import each, each_after_first
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry
 from quorumbook.cluster.runtime.parsing.titles import name_key
@@ -83,22 +85,28 @@ async def survey(client: Client, plan: EventPlan, event: EventRecord | None = No
         return listing
     listing.is_by_hand = event is not None
     named = {name_key(one.name): one for one in await client.queries.markets(listing.event.number)}
-    for spare in plan.spares:  # Only its key finds one, before and after it has got a name.
-        if found := await queries.market_by_key(market_key(plan, spare), of_staff=of_staff):
-            named[name_key(spare.name)] = found
-    for market in plan.with_spares:
-        if found := named.get(name_key(market.name)):
-            listing.markets[market.name] = found
-            if await is_unfinished(client, found):
-                listing.unfinished.add(market.name)
-            terms = market.rule and await client.queries.market_terms(found.number)
-            if terms and is_sold_with(terms.key, listing.event.name, found.name):
-                listing.safeguarded.add(market.name)
-                has_terms = market.name not in listing.unfinished or any(terms.rules_hash)
-                earlier = sold_rules(plan, market, names_line=False)
-                if has_terms and terms.rules_hash == rules_hash(earlier):
-                    listing.without_line.add(market.name)
+    # Only its key finds a spare place, before and after it has got a name.
+    keys = [market_key(plan, spare) for spare in plan.spares]
+    places = await each(partial(queries.market_by_key, of_staff=of_staff), keys)
+    named |= {name_key(one.name): at for one, at in zip(plan.spares, places, strict=True) if at}
+    existing = [market for market in plan.with_spares if name_key(market.name) in named]
+    listing.markets = {market.name: named[name_key(market.name)] for market in existing}
+    await each(partial(_survey_market, client, listing), existing)
     return listing
+
+
+async def _survey_market(client: Client, listing: Listing, market: MarketPlan) -> None:
+    found = listing.markets[market.name]
+    assert listing.event is not None
+    if await is_unfinished(client, found):
+        listing.unfinished.add(market.name)
+    terms = market.rule and await client.queries.market_terms(found.number)
+    if terms and is_sold_with(terms.key, listing.event.name, found.name):
+        listing.safeguarded.add(market.name)
+        has_terms = market.name not in listing.unfinished or any(terms.rules_hash)
+        earlier = sold_rules(listing.plan, market, names_line=False)
+        if has_terms and terms.rules_hash == rules_hash(earlier):
+            listing.without_line.add(market.name)
 
 
 async def is_unfinished(client: Client, market: MarketRecord) -> bool:
@@ -123,9 +131,10 @@ async def create_event(client: Client, listing: Listing) -> EventRecord:
 
 
 async def create(client: Client, listing: Listing) -> None:
-    """Create what is missing. The markets stay closed to trading."""
+    """Create what is missing, in the order of the plan. The markets stay closed to trading."""
     plan, event = listing.plan, await create_event(client, listing)
-    for market in listing.missing:
+
+    async def send(market: MarketPlan) -> tuple[str, str, bool]:
         key = market_key(plan, market)
         if market.rule is not None:
             key = key_with_rule(event.name, market.name, market.rule)
@@ -138,11 +147,19 @@ async def create(client: Client, listing: Listing) -> None:
             maker_fee_bps=market.terms.maker_fee_bps,
             key=key,
         )
+        return market.name, key, bool(reply.filled)
+
+    async def find(sent: tuple[str, str, bool]) -> tuple[str, MarketRecord, bool]:
+        name, key, has_existed = sent
         record = await client.queries.market_by_key(key, of_staff=is_staff(client))
         assert record is not None
-        listing.markets[market.name] = record
-        if not reply.filled or await is_unfinished(client, record):  # `filled`: it existed.
-            listing.unfinished.add(market.name)
+        return name, record, not has_existed or await is_unfinished(client, record)
+
+    # No other market may take the place of the first, which is "Other" in a tournament.
+    for name, record, is_new in await each(find, await each_after_first(send, listing.missing)):
+        listing.markets[name] = record
+        if is_new:
+            listing.unfinished.add(name)
 
 
 def describe(
@@ -175,16 +192,19 @@ def describe(
 
 async def finish(client: Client, listing: Listing) -> None:
     """Give the new markets their terms and times, and open those that are due."""
-    for market in listing.sold.with_spares:
-        if market.name in listing.unfinished:
-            number = listing.markets[market.name].number
-            try:
-                await _finish(client, number, market, opens=market not in listing.plan.spares)
-            except RejectedError:
-                found = await client.queries.market(number)
-                if found is None or await is_unfinished(client, found):
-                    raise  # Otherwise another program was first, or the timer opens it.
-            listing.unfinished.remove(market.name)
+
+    async def finish_market(market: MarketPlan) -> None:
+        number = listing.markets[market.name].number
+        try:
+            await _finish(client, number, market, opens=market not in listing.plan.spares)
+        except RejectedError:
+            found = await client.queries.market(number)
+            if found is None or await is_unfinished(client, found):
+                raise  # Otherwise another program was first, or the timer opens it.
+        listing.unfinished.remove(market.name)
+
+    unfinished = [one for one in listing.sold.with_spares if one.name in listing.unfinished]
+    await each_after_first(finish_market, unfinished)
 
 
 async def withdraw(client: Client, number: int) -> bool:

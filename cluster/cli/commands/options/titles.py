@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.runtime.catalogue.waiting_rules import waiting_rules, with_waiting_rules
@@ -80,7 +81,7 @@ async def titles_of(data: Path, client: Client, markets: list[MarketRecord]) -> 
     """Return the titles of markets and of their events."""
     numbers = {one.event for one in markets}
     if len(numbers) <= _SINGLY_MAX:
-        events = [one for number in numbers if (one := await client.queries.event(number))]
+        events = [one for one in await each(client.queries.event, numbers) if one]
     else:
         events = await client.queries.events(archived=False)
         if not numbers <= {one.number for one in events}:

@@ -59,12 +59,19 @@ class Command(NamedTuple):
         scope = PauseScope.MARKET if self.kind == commands.PAUSE else Scope.MARKET
         return self.number("subject") * (self.number("scope") == scope)
 
+    @property
+    def is_about_market(self) -> bool:
+        """Whether it names a market, and no event."""
+        return not self._pauses_event and "event" not in self.fields and self.market > 0
+
+    @property
+    def _pauses_event(self) -> bool:
+        return self.kind == commands.PAUSE and self.number("scope") == PauseScope.EVENT
+
     async def event(self, office: Office) -> int:
         """Return the event that it is about, or 0."""
-        if self.kind == commands.PAUSE and self.number("scope") == PauseScope.EVENT:
-            return self.number("subject")
-        if "event" in self.fields or self.market <= 0:
-            return self.number("event")
+        if not self.is_about_market:
+            return self.number("subject" if self._pauses_event else "event")
         market = await office.queries.market(self.market)
         return market.event if market else 0
 

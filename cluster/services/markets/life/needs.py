@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import Final, NamedTuple
 
+from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.record_types.staff_records import FundingRecord
@@ -80,8 +81,11 @@ async def needs(office: Office) -> list[Need]:
     """Return all that needs a person now, the most urgent first."""
     queries = office.queries
     markets = await queries.markets(archived=False)
-    events = {event.number: event for event in await queries.events(archived=False)}
-    fundings, actions = await queries.fundings(), await waiting(office)
+    # After the markets, so that each of those has its event.
+    records, fundings, actions = await together(
+        queries.events(archived=False), queries.fundings(), waiting(office)
+    )
+    events = {event.number: event for event in records}
     facts = await _read_facts(office, markets, fundings)
     by_event: dict[int, list[MarketRecord]] = defaultdict(list)
     for market in markets:
@@ -129,7 +133,13 @@ async def _read_facts(
     pending = {found.market: found for found in results if proposed_price(found) is not None}
     closed = [market.number for market in stopped if market.state == MarketState.CLOSED]
     terms = await ask_each(queries.market_terms, [key for key in closed if key not in pending])
-    members, of_staff = (await people_of(office)).staff, await queries.staff_markets()
+    people, of_staff, status, staff_events = await together(
+        people_of(office),
+        queries.staff_markets(),
+        queries.status(linearizable=True),
+        queries.staff_events(),
+    )
+    members = people.staff
     staff = members.keys() | {0}
     stopped_keys = {key for key, member in members.items() if member.stopped or member.revoked}
     with_operators = {
@@ -139,12 +149,12 @@ async def _read_facts(
         or ((found := pending.get(own.market)) and (found.held_by or not own.key))
     }
     return _Facts(
-        (await queries.status(linearizable=True)).stamp_ns,
+        status.stamp_ns,
         pending,
         {found.market: found.closed_at_ns for found in terms},
         {funding.market for funding in fundings if funding.paused_by},
         {own.market for own in of_staff if stopped_keys & {own.key, own.second_key}},
-        await queries.staff_events(),
+        staff_events,
         with_operators | {funding.market for funding in fundings if funding.paused_by not in staff},
     )
 

@@ -6,6 +6,7 @@ from typing import Final
 
 from quorumbook.client import Client, ClientError
 from quorumbook.client.history.database import Transaction
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Subjects
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -14,7 +15,6 @@ from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain import since
 
 CATALOGUE_FAILURES: Final = (ClientError, DeploymentError, OSError)
-_AT_ONCE: Final = 128
 
 
 class RefusedError(DeploymentError):
@@ -98,7 +98,4 @@ class Office:
 
 async def ask_each[T](ask: Callable[[int], Awaitable[T | None]], numbers: Sequence[int]) -> list[T]:
     """Return the answers to one query about many numbers, of which several are sent at once."""
-    found: list[T | None] = []
-    for start in range(0, len(numbers), _AT_ONCE):
-        found += await asyncio.gather(*map(ask, numbers[start : start + _AT_ONCE]))
-    return [answer for answer in found if answer is not None]
+    return [answer for answer in await each(ask, numbers) if answer is not None]

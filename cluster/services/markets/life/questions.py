@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 
 import msgspec
 
+from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX, Line, line_of
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key
@@ -193,8 +194,7 @@ async def read_family(office: Office, event: int) -> list[Question]:
 
     Raises RefusedError if nothing is left, or if this person may not act there.
     """
-    await office.require_rules()
-    question = await read_question(office, event)
+    _, question = await together(office.require_rules(), read_question(office, event))
     lines = await find_lines(office, question.event)
     family = [question, *([await read_question(office, lines.number)] if lines else [])]
     if not any(member.unsettled for member in family):

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.output.console import price as price_text
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.market_table import outcome_text
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.runtime.venue.results import proposed_price, steps_for
+from quorumbook.cluster.runtime.venue.results import Results, proposed_price, results_of, steps_for
 from quorumbook.cluster.services.markets.life.actions import Action, Command
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.cluster.services.markets.life.payouts import Payout, payouts_of
@@ -101,12 +101,17 @@ class Reviewer:
         """Read through `office`."""
         self._office = office
         self._questions: dict[int, Question | None] = {}
+        self._of_market: dict[int, Question] = {}
 
     async def question(self, command: Command) -> Question | None:
         """Return the event that a command is about."""
+        if command.is_about_market and command.market in self._of_market:
+            return self._of_market[command.market]
         number = await command.event(self._office)
         if number not in self._questions:
-            self._questions[number] = await find_question(self._office, number)
+            question = self._questions[number] = await find_question(self._office, number)
+            if question:
+                self._of_market |= dict.fromkeys(question.markets, question)
         return self._questions[number]
 
     async def review(self, action: Action) -> Review:
@@ -140,8 +145,9 @@ class Reviewer:
             for number in command.withdrawn
             if number in question.markets
         ]
-        found.effects += await self._replaced(question, command.kind, prices, market)
-        if await self._pays_at_once(question, action, command, prices):
+        results = await results_of(self._office.client, prices)
+        found.effects += self._replaced(question, command.kind, prices, results, market)
+        if await self._pays_at_once(question, action, command, prices, results):
             found.effects.append("IT PAYS AT ONCE, or so soon that nobody can object")
         found.payouts += payouts_of(question, prices)
         if "evidence" in fields:
@@ -192,13 +198,18 @@ class Reviewer:
             else:
                 found.differences.append(f"{dated}, {NOT_CONFIRMED}: the catalogue lacks its text")
 
-    async def _replaced(
-        self, question: Question, kind: int, prices: Mapping[int, int], subject: int
+    def _replaced(
+        self,
+        question: Question,
+        kind: int,
+        prices: Mapping[int, int],
+        results: Results,
+        subject: int,
     ) -> list[str]:
         """Return what a result does to those that are proposed."""
         lines = []
         hindrance = "gets this vote rejected" if kind == commands.DECIDE else "holds up this result"
-        for found in await ask_each(self._office.queries.resolution, list(prices)):
+        for found in results.values():
             market, price = found.market, prices[found.market]
             if (old := proposed_price(found)) is None:
                 continue
@@ -216,22 +227,26 @@ class Reviewer:
         return lines
 
     async def _pays_at_once(
-        self, question: Question, action: Action, command: Command, prices: Mapping[int, int]
+        self,
+        question: Question,
+        action: Action,
+        command: Command,
+        prices: Mapping[int, int],
+        results: Results,
     ) -> bool:
-        queries = self._office.queries
         if command.kind in _WITHOUT_WINDOW or not prices:
             return command.kind in _WITHOUT_WINDOW
         if action.has_staff_vote or self._office.is_staff:  # Their results get a full window.
             return False
         changed = {}
         for market, price in prices.items():
-            found = await queries.resolution(market)
+            found = results.get(market)
             is_pending = found is not None and proposed_price(found) is not None
             is_rival = found and is_pending and market != command.market
             if not (found and is_rival and _is_spared(command.kind, found.round)):
                 changed[market] = price
         has_winner = bool(question.event.exclusive) and PRICE_SCALE in prices.values()
-        steps = await steps_for(self._office.client, changed, exclusive=has_winner)
+        steps = await steps_for(self._office.client, changed, exclusive=has_winner, results=results)
         return any(step.is_final for step in steps)
 
 

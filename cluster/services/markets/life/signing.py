@@ -1,11 +1,13 @@
 """Sends an action with this person's key, and keeps the texts that others need to read it."""
 
 from collections.abc import Iterable
+from functools import partial
 from typing import NamedTuple
 
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.cluster.runtime.catalogue.notes import keep_text
 from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry, write_evidence
@@ -43,16 +45,13 @@ async def sign(office: Office, action: Action) -> Signed:
     if any(command.kind == commands.EVENT_CLARIFY for command in about):
         await _keep_note(office, reviewer, action, about.values())
     votes, done, failures = set(), [], []
-    for command in action.commands:
-        try:
-            await _send(office, command)
-        except RejectedError as error:
-            if error.code is Code.VOTES_MISSING:
-                votes.add(command)
-            else:
-                failures.append(error.explanation)
-        else:
+    for command, error in await each(partial(_send, office), action.commands):
+        if error is None:
             done.append(command)
+        elif error.code is Code.VOTES_MISSING:
+            votes.add(command)
+        else:
+            failures.append(error.explanation)
     sent = [(command, about[command]) for command in (*done, *votes) if command in about]
     for command, question in sent:
         await keep_evidence(office, question, command.prices(question), action.evidence)
@@ -74,13 +73,12 @@ async def sign(office: Office, action: Action) -> Signed:
 
 async def take_precautions(office: Office, precautions: Iterable[Command]) -> None:
     """Send all halts and disputes, also after a failure. Raises DeploymentError for a dispute."""
-    failures = []
-    for command in precautions:
-        try:
-            await _send(office, command)
-        except RejectedError as error:  # A market that cannot be halted does not trade.
-            if command.kind == commands.DISPUTE and error.code is not Code.RESOLUTION_DISPUTED:
-                failures.append(f"market {command.market} ({error.explanation})")
+    failures = [
+        f"market {command.market} ({error.explanation})"
+        for command, error in await each(partial(_send, office), precautions)
+        # A market that cannot be halted does not trade.
+        if error and command.kind == commands.DISPUTE and error.code is not Code.RESOLUTION_DISPUTED
+    ]
     if failures:
         raise DeploymentError(
             f"no vote was cast, because the dispute of {', '.join(failures)} has failed. All other "
@@ -107,9 +105,14 @@ async def keep_evidence(
         office.warn(f"traders cannot see the evidence: {error}")
 
 
-async def _send(office: Office, command: Command) -> None:
+async def _send(office: Office, command: Command) -> tuple[Command, RejectedError | None]:
+    """Return the command with its rejection. It leaves at once, so commands keep their order."""
     vote = VoteRecord(0, 0, command.kind, 0, 0, len(command.body), command.body)
-    await office.client.admin.join_vote(vote)
+    try:
+        await office.client.admin.join_vote(vote)
+    except RejectedError as error:
+        return command, error
+    return command, None
 
 
 async def _keep_note(

@@ -4,11 +4,12 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.runtime.venue.roles import has_rules, protection_of
 from quorumbook.cluster.services.markets.life.actions import Action, Command
-from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.people import people_of
 from quorumbook.cluster.services.markets.life.questions import family_name
 from quorumbook.node.domain import commands
@@ -71,9 +72,11 @@ async def waiting(office: Office) -> list[Waiting]:
             by_command[Command.voted(vote)].append(vote)
     groups: list[_Group] = []
     newest: dict[tuple[object, ...], _Group] = {}
-    for command, its_votes in by_command.items():
-        number = await command.event(office)
-        if number <= 0 or (event := await queries.event(number)) is None:
+    numbers = await each(lambda command: command.event(office), by_command)
+    records = await ask_each(queries.event, [number for number in {*numbers} if number > 0])
+    events = {event.number: event for event in records}
+    for (command, its_votes), number in zip(by_command.items(), numbers, strict=True):
+        if (event := events.get(number)) is None:
             continue
         digest = command.fields.get("evidence") or command.fields.get("text_hash")
         keys = frozenset(vote.key for vote in its_votes)

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each_after_first
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.roles import is_staff
@@ -57,7 +58,11 @@ async def fund(client: Client, listing: Listing) -> None:
     assert listing.event is not None
     records = await client.queries.fundings(listing.event.number) if markets else []
     funded = {record.market for record in records if record.price}
-    for market, price in zip(markets, prices, strict=True):
+
+    async def fund_market(priced: tuple[MarketPlan, int]) -> None:
+        market, price = priced
         number = listing.markets[market.name].number
         if market.name in listing.unfinished and number not in funded:
             await client.admin.fund_maker(number, price, market.terms.liquidity)
+
+    await each_after_first(fund_market, [*zip(markets, prices, strict=True)])

@@ -17,6 +17,7 @@ from quorumbook.client.valuation import lots_of, value_of
 from quorumbook.cluster.services.web.venue.account_worth import KEPT_SECONDS, KeptPrices
 from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
+from tests.support.round_trips import counted_waits
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 from tests.support.web.web_process import new_program
@@ -147,6 +148,20 @@ def test_close_position_sells_one_or_all_and_says_what_is_left(desk: Desk) -> No
     assert "Nobody bids" in everything[2]["reason"]
     assert desk.call("close_position", market=desk.market)["closed"]
     assert [one["market"] for one in desk.call("list_positions")["positions"]] == [unwanted]
+
+
+def test_close_position_sells_in_several_markets_at_once(desk: Desk) -> None:
+    markets = [desk.new_market() for _ in range(9)]
+    for market in markets:
+        desk.bid("no", "0.5", "2", market)
+        desk.order("buy", 0.5, 2, market=market)
+        desk.bid("yes", "0.4", "2", market)
+    with counted_waits() as waits:
+        done = desk.call("close_position")
+    assert [(one["market"], one["sold_shares"]) for one in done["sales"]] == [
+        (market, "2") for market in markets
+    ]
+    assert waits.round_trips < 2 * len(markets) < waits.requests
 
 
 def test_close_position_asks_the_owner_and_spares_the_owners_shares(
