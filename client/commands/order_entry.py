@@ -200,7 +200,7 @@ class OrderEntry:
         for number, one in enumerate(rows):
             check_kind(one, NewOrder, f"order {number + 1}")
             if isinstance(one.market, str):
-                rows[number] = replace(one, market=await self.sender.names.market(one.market))
+                rows[number] = replace(one, market=await self._number_of(one.market, rows))
         checked_orders = [terms_of(owner, one, self._name) for one in rows]
         if self.delayed is None:
             return await self.sender.execute_many(writes_of(checked_orders, may_wait=False))
@@ -230,7 +230,7 @@ class OrderEntry:
         for number, one in enumerate(wanted):
             check_kind(one, QuoteLeg, f"leg {number + 1}")
             if isinstance(one.market, str):
-                wanted[number] = replace(one, market=await self.sender.names.market(one.market))
+                wanted[number] = replace(one, market=await self._number_of(one.market, wanted))
             check_fields(wanted[number], QuoteLeg, f"leg {number + 1}")
         rows = [
             (
@@ -495,6 +495,10 @@ class OrderEntry:
             market = await self.sender.names.market(market)
         owner = self.sender.owner(account)
         return await self.sender.execute(lambda frames: frames.redeem(owner, market))
+
+    async def _number_of(self, name: str, rows: Iterable[object]) -> int:
+        """Look up a market, and at once those of the other rows, which may be unchecked yet."""
+        return await self.sender.names.market(name, (getattr(one, "market", 0) for one in rows))
 
     def _name(self, client_order_id: int | None) -> int:
         return self._new_id() if client_order_id is None else client_order_id

@@ -3,12 +3,16 @@
 import subprocess
 import sys
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any, Final
 
 import pytest
 
+from quorumbook import Client, NewOrder, SyncClient
 from quorumbook.client.commands.administration import Administration
+from quorumbook.client.errors import ArgumentError
 from quorumbook.cluster.runtime.venue import clients
+from quorumbook.node.domain.terms import Intent
 from tests.support.round_trips import Waits, counted_waits
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
@@ -110,6 +114,22 @@ def test_proposal_for_a_wide_event_takes_few_round_trips(
     done, waits = counted(terminal, "event", *words)
     assert (len(done["results"]), bool(done["final_at_ns"])) == (MARKETS, True)
     assert waits.round_trips < MARKETS
+
+
+def test_names_in_many_orders_are_looked_up_in_one_list(terminal: Terminal) -> None:
+    names = [f"Snow in week {one}" for one in range(20)]
+    rows = [*(f"Winter,{name},,," for name in (*names, "Twin")), "Summer,Twin,,,"]
+    terminal("market", "import", file_of(terminal, rows))
+    wait_until(lambda: states(terminal, "Winter") == {"open"})
+    account = terminal("account", "create", "alice", "--deposit", "100")["account"]
+    orders = [NewOrder(market=name, intent=Intent.BUY_YES, price=1_000, lots=500) for name in names]
+    with SyncClient(lambda: Client.local(terminal.data)) as client:
+        with counted_waits() as waits, pytest.raises(ArgumentError, match="2 markets have this"):
+            client.orders.place_many([*orders, replace(orders[0], market="Twin")], account=account)
+        assert waits.requests == 2
+        client.orders.place_many(orders, account=account)
+        placed = [client.queries.market(one.market) for one in client.queries.open_orders(account)]
+    assert [one and one.name for one in placed] == names
 
 
 def test_command_looks_for_the_leader_once(terminal: Terminal) -> None:
