@@ -70,9 +70,10 @@ class _Bench(NamedTuple):
             await feature.call(self.far)
         round_trips, far_ms = distance.round_trips - before, _ms_since(began)
         await self._prepare(feature, self.near)
-        used, began = self._processor_seconds(), time.monotonic()
+        servers = self.servers if feature.needs else []
+        used, began = _processor_seconds(servers), time.monotonic()
         answer = await feature.call(self.near)
-        near_ms, processor_ms = _ms_since(began), (self._processor_seconds() - used) * 1_000
+        near_ms, processor_ms = _ms_since(began), (_processor_seconds(servers) - used) * 1_000
         return Cost(round_trips, far_ms, near_ms, processor_ms, len(repr(answer)))
 
     async def _prepare(self, feature: Feature, user: User) -> None:
@@ -84,10 +85,11 @@ class _Bench(NamedTuple):
         elif feature.name.startswith(("REST", "web client")):
             await user.get("/v1/time")
 
-    def _processor_seconds(self) -> float:
-        ended = os.times()
-        own = time.process_time() + ended.children_user + ended.children_system
-        return own + sum(map(seconds_of, self.servers))
+
+def _processor_seconds(servers: list[int]) -> float:
+    ended = os.times()
+    own = time.process_time() + ended.children_user + ended.children_system
+    return own + sum(map(seconds_of, servers))
 
 
 def _ms_since(began: float) -> float:
