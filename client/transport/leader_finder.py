@@ -129,7 +129,7 @@ class LeaderFinder:
         LoginFailedError and RedirectedError pass through.
         """
         last = self._known.last_entered
-        if self._known.resumes and not self._let_in_at and last in self._addresses:
+        if last and self._known.resumes and not self._let_in_at and last in self._addresses:
             self.prefer(last)
         try:
             async with asyncio.timeout(seconds):

@@ -107,8 +107,9 @@ class Stage:
         names = [f"Club {one}" for one in range(2 * self.size)]
         made = await asyncio.gather(*(admin.create_market(event, one) for one in names))
         numbers = [one.result for one in made]
-        terms = {"challenge_seconds": 3_600}
-        await asyncio.gather(*(admin.set_market_terms(one, **terms) for one in numbers))
+        await asyncio.gather(
+            *(admin.set_market_terms(one, challenge_seconds=3_600) for one in numbers)
+        )
         await asyncio.gather(*map(admin.open_market, numbers))
         return event
 

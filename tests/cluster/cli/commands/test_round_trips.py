@@ -3,7 +3,6 @@
 import subprocess
 import sys
 from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any, Final
 
 import pytest
@@ -122,10 +121,13 @@ def test_names_in_many_orders_are_looked_up_in_one_list(terminal: Terminal) -> N
     terminal("market", "import", file_of(terminal, rows))
     wait_until(lambda: states(terminal, "Winter") == {"open"})
     account = terminal("account", "create", "alice", "--deposit", "100")["account"]
-    orders = [NewOrder(market=name, intent=Intent.BUY_YES, price=1_000, lots=500) for name in names]
+    named: list[Any] = [*names, "Twin"]
+    *orders, twin = (
+        NewOrder(market=one, intent=Intent.BUY_YES, price=1_000, lots=500) for one in named
+    )
     with SyncClient(lambda: Client.local(terminal.data)) as client:
         with counted_waits() as waits, pytest.raises(ArgumentError, match="2 markets have this"):
-            client.orders.place_many([*orders, replace(orders[0], market="Twin")], account=account)
+            client.orders.place_many([*orders, twin], account=account)
         assert waits.requests == 2
         client.orders.place_many(orders, account=account)
         placed = [client.queries.market(one.market) for one in client.queries.open_orders(account)]
