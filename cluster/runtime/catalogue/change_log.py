@@ -17,6 +17,7 @@ _NAMES: Final = {
     "web_catalogue": "{row}.kind || ' ' || {row}.number",
 }
 """The tables with triggers, and how the log names a row of each."""
+_TABLE_IDS: Final = ", ".join(f"to_regclass('{table}')" for table in _NAMES)
 _ROWS: Final = {"INSERT": ("NEW",), "UPDATE": ("OLD", "NEW"), "DELETE": ("OLD",)}
 _INSERT: Final = "INSERT INTO web_changes (source, name)"
 _EVERYTHING: Final = f"{_INSERT} VALUES ('', '')"
@@ -25,15 +26,15 @@ _IN_ORDER: Final = "PERFORM pg_advisory_xact_lock('web_changes'::regclass::oid::
 _TRIGGERS: Final = {
     "sqlite": (
         (
-            "SELECT count(*) FROM sqlite_master WHERE type = 'trigger' "
-            "AND name GLOB 'web_changes_*' AND tbl_name IN (?, ?, ?)"
+            "SELECT count(*) FROM sqlite_master WHERE type = 'trigger' "  # noqa: S608 - only constants
+            f"AND name GLOB 'web_changes_*' AND tbl_name IN {tuple(_NAMES)}"
         ),
         len(_ROWS) * len(_NAMES),
     ),
     "postgresql": (
         (
-            "SELECT count(*) FROM pg_trigger WHERE tgname IN ('web_changes', 'web_changes_all') "
-            "AND tgenabled <> 'D' AND tgrelid IN (to_regclass(?), to_regclass(?), to_regclass(?))"
+            "SELECT count(*) FROM pg_trigger WHERE tgname IN ('web_changes', 'web_changes_all') "  # noqa: S608 - only constants
+            f"AND tgenabled <> 'D' AND tgrelid IN ({_TABLE_IDS})"
         ),
         2 * len(_NAMES),
     ),
@@ -53,10 +54,14 @@ class Changes(NamedTuple):
 def read_changes(transaction: Transaction, after: Row | None) -> Changes:
     """Return the changes after a position. Read the rows in the same transaction, or later."""
     query, count = _TRIGGERS[transaction.kind]
-    if transaction.row(query, tuple(_NAMES)) != (count,):
-        return Changes(None, None)  # pg_restore creates them last.
-    last = transaction.row("SELECT number, token FROM web_changes ORDER BY number DESC LIMIT 1")
-    if after is None or last is None or last[0] - after[0] > CHANGES_KEPT:
+    # It is one statement without parameters, because bets from the page wait for it.
+    found = transaction.row(
+        f"SELECT number, token, ({query}) FROM web_changes ORDER BY number DESC LIMIT 1"  # noqa: S608 - only constants
+    )
+    if found is None or found[2] != count:
+        return Changes(None, None)  # pg_restore creates the triggers last.
+    last = found[:2]
+    if after is None or last[0] - after[0] > CHANGES_KEPT:
         return Changes(last, None)
     names: dict[str, set[str]] = {table: set() for table in _NAMES}
     if last == after:

@@ -28,7 +28,7 @@ from quorumbook.cluster.services.web.event_index import EventIndex
 from quorumbook.cluster.services.web.fairness.command_queue import CommandQueue
 from quorumbook.cluster.services.web.fairness.connections import Connections
 from quorumbook.cluster.services.web.fairness.fair_store import FairStore
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import Meter, current_step
 from quorumbook.cluster.services.web.fairness.overload import Overload
 from quorumbook.cluster.services.web.fairness.owner_rates import OwnerRates
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
@@ -100,8 +100,8 @@ class Counters:
     def count(self, method: str, path: str, status: int) -> None:
         """Count the answer to the running request, with its duration."""
         self.requests[path, status] += 1
-        if Meter.running is not None:
-            self.durations[method, path].observe(time.monotonic_ns() - Meter.running.began_ns)
+        if current_step.meter is not None:
+            self.durations[method, path].observe(time.monotonic_ns() - current_step.meter.began_ns)
 
 
 class Services:

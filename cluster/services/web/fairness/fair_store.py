@@ -11,8 +11,8 @@ from quorumbook.client.history.database import Database, Transaction
 from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS, Store, too_slow
 from quorumbook.cluster.services.web.fairness.metering import (
     ANONYMOUS_WRITE_SECONDS,
-    Meter,
     charged,
+    current_step,
 )
 from quorumbook.cluster.services.web.fairness.shares import Share
 from quorumbook.cluster.services.web.fairness.waits import Stage, note_wait
@@ -22,7 +22,7 @@ THREADS_OF_ADDRESS: Final = 1
 
 
 def _charged[Found](work: Callable[[Transaction], Found]) -> Callable[[Transaction], Found]:
-    meter = Meter.running
+    meter = current_step.meter
     return work if meter is None else charged(work, meter.processor)
 
 
@@ -46,7 +46,7 @@ class FairStore(Store):
 
     @asynccontextmanager
     async def _turn(self, anonymous_price: float) -> AsyncIterator[None]:
-        meter = Meter.running
+        meter = current_step.meter
         if meter is None:  # The process's own work.
             yield
             return

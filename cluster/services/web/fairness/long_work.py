@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from time import thread_time
 from typing import Final
 
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import current_step
 
 STEP_SECONDS: Final = 0.001
 AT_ONCE: Final = 16
@@ -13,7 +13,7 @@ AT_ONCE: Final = 16
 
 async def end_long_step() -> None:
     """Let others run if this step has been long. Its time is charged when it ends."""
-    meter = Meter.running
+    meter = current_step.meter
     if meter is None or thread_time() - meter.step_began > STEP_SECONDS:
         await asyncio.sleep(0)
 
@@ -21,7 +21,7 @@ async def end_long_step() -> None:
 async def next_turn() -> None:
     """Do the same, and also wait while the client has no processor time left."""
     await end_long_step()
-    meter = Meter.running
+    meter = current_step.meter
     if meter is not None and meter.processor.must_wait:
         await meter.processor.turn(next_turn)
 

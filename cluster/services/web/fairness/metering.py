@@ -12,7 +12,7 @@ from collections.abc import Callable, Coroutine, Generator, Hashable
 from contextlib import suppress
 from math import inf
 from time import monotonic, monotonic_ns, thread_time
-from typing import Any, ClassVar, Final
+from typing import Any, Final
 
 from quorumbook.client.history.database import DatabaseUnavailableError
 from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
@@ -45,6 +45,22 @@ _RAN_TOO_LONG: Final = "57014"
 """PostgreSQL's code for a statement that has worked until its time limit."""
 
 
+class _Step:
+    """The step of a task that is running now.
+
+    This is no attribute of the class `Meter`, because each assignment to a class makes Python
+    forget where the attributes of its instances are.
+    """
+
+    __slots__ = ("meter",)
+
+    def __init__(self) -> None:
+        self.meter: Meter | None = None
+
+
+current_step: Final = _Step()
+
+
 class Meter:
     """Charges one request, or the subscriptions of one WebSocket, to a client."""
 
@@ -59,9 +75,6 @@ class Meter:
         "wallet",
         "weight",
     )
-
-    running: ClassVar[Meter | None] = None
-    """The meter of the step that is running now."""
 
     def __init__(self, share: Share, processor: ProcessorShare | None = None) -> None:
         """Charge `share`. A request begins with its address, until its owner is known."""
@@ -112,11 +125,11 @@ class _Metered[Result](Coroutine[Any, Any, Result]):
         meter = self._meter
         if not meter.is_open:
             return self._work.send(value)
-        Meter.running, meter.step_began = meter, thread_time()
+        current_step.meter, meter.step_began = meter, thread_time()
         try:
             return self._work.send(value)
         finally:
-            Meter.running = None
+            current_step.meter = None
             meter.processor.charge(thread_time() - meter.step_began)
 
     __next__ = send
@@ -125,11 +138,11 @@ class _Metered[Result](Coroutine[Any, Any, Result]):
         meter = self._meter
         if not meter.is_open:
             return self._work.throw(*error)
-        Meter.running, meter.step_began = meter, thread_time()
+        current_step.meter, meter.step_began = meter, thread_time()
         try:
             return self._work.throw(*error)
         finally:
-            Meter.running = None
+            current_step.meter = None
             meter.processor.charge(thread_time() - meter.step_began)
 
     def close(self) -> None:
@@ -148,7 +161,7 @@ def metered_task(
     **options: Any,  # noqa: ANN401
 ) -> asyncio.Task[Any]:
     """Return a task that is charged to the request that starts it. This is the loop's factory."""
-    meter = Meter.running
+    meter = current_step.meter
     if meter is not None and not isinstance(work, _Metered):
         work = meter.run(work)
     return asyncio.Task(work, loop=loop, **options)

@@ -96,7 +96,8 @@ class ProcessorShare:
         debt = self._bucket.borrow(seconds, now, self._debt_max)
         self._debt_until = now + debt if debt else 0.0
         recent = self._recent - (now - self._at) / 2
-        self._recent = min(seconds + recent if recent > 0 else seconds, _RECENT_SECONDS_MAX)
+        recent = seconds + recent if recent > 0 else seconds
+        self._recent = recent if recent < _RECENT_SECONDS_MAX else _RECENT_SECONDS_MAX  # noqa: FURB136 - faster than min()
         self._at = now
         if activity.newest is not self._client:
             activity.newest, activity.contended_until = self._client, now + ACTIVE_SECONDS

@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable
 from time import monotonic_ns
 from typing import Final
 
-from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, current_step
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.http.callers import Weight
 from quorumbook.cluster.services.web.http.problems import OverloadedError
@@ -52,7 +52,7 @@ class QueryQueue:
 
     async def __aenter__(self) -> None:
         """Return when the query may be sent. Raises OverloadedError."""
-        meter = Meter.running
+        meter = current_step.meter
         lane = self._lanes[meter.weight if meter else None]
         if self._has_room(lane):
             self._count(lane, 1)

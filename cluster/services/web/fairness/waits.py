@@ -6,7 +6,7 @@ from itertools import pairwise
 from time import monotonic_ns
 from typing import Final
 
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import current_step
 
 WAITS_MAX: Final = 256
 """Of one request. The time of further waits counts as `Stage.WEB`."""
@@ -55,7 +55,7 @@ class WaitingFor:
 
 def note_wait(stage: Stage, began_ns: int, most_ns: int = 0) -> None:
     """Record a wait of the running request. It ends now, or after `most_ns` if that is earlier."""
-    meter = Meter.running
+    meter = current_step.meter
     if meter is not None and meter.waits is not None and len(meter.waits) < WAITS_MAX:
         ended_ns = min(monotonic_ns(), began_ns + most_ns) if most_ns else monotonic_ns()
         meter.waits.append((stage, began_ns, ended_ns))

@@ -17,7 +17,7 @@ from quorumbook.client import ClientError, NotConnectedError, trace_context
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.history.source import HistoryLoadingError
 from quorumbook.cluster.services.web.fairness.long_work import end_long_step, next_turn
-from quorumbook.cluster.services.web.fairness.metering import REFUSAL_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.metering import REFUSAL_SECONDS, Meter, current_step
 from quorumbook.cluster.services.web.fairness.shares import Share
 from quorumbook.cluster.services.web.fairness.unsent_orders import Unsent
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor
@@ -131,7 +131,7 @@ class Endpoint:
         the request's `Meter`.
         """
         services, operation = self.services, self.operation
-        meter = Meter.running
+        meter = current_step.meter
         assert meter is not None
         meter.weight, unsent = self._weight, None
         span = self.begin_span(meter) if self._is_write else None
@@ -271,13 +271,13 @@ class Endpoint:
         status, content = self.write_problem(problem)
         if problem.retry_after_ms:
             extra.append((b"retry-after", b"%d" % -(-problem.retry_after_ms // 1_000)))
-        if status in {401, 429} and Meter.running is not None:
-            Meter.running.processor.charge(REFUSAL_SECONDS)
+        if status in {401, 429} and current_step.meter is not None:
+            current_step.meter.processor.charge(REFUSAL_SECONDS)
         if status == 413:
             extra.append((b"connection", b"close"))  # The rest of the body is not read.
-        if span is not None and Meter.running is not None:
+        if span is not None and current_step.meter is not None:
             span.note_problem(problem.code, problem.http_status)
-            self.services.tracer.end(span, Meter.running, status)
+            self.services.tracer.end(span, current_step.meter, status)
         self.services.counters.count(self.operation.method, self.operation.path, status)
         return status, content
 

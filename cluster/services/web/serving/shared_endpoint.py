@@ -13,7 +13,7 @@ import msgspec
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.services.web.fairness.long_work import next_turn
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import Meter, current_step
 from quorumbook.cluster.services.web.fairness.shares import Quota
 from quorumbook.cluster.services.web.http.problems import Problem, not_found
 from quorumbook.cluster.services.web.services import Services
@@ -82,7 +82,7 @@ class SharedEndpoint(Endpoint):
     ) -> tuple[int, bytes]:
         """Return the status and the body of an answer. Caches may keep only a success."""
         services, path, query = self.services, self.operation.path, target.partition(b"?")[2]
-        meter = Meter.running
+        meter = current_step.meter
         assert meter is not None
         meter.weight = Weight.READ
         try:

@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.chain.lookups.batch_transactions import (
 from quorumbook.cluster.runtime.chain.lookups.freeze import Freeze, confirming_urls, read_freeze
 from quorumbook.cluster.runtime.chain.relaying import Token
 from quorumbook.cluster.runtime.chain.steps import Steps, run_async
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import current_step
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.http.problems import REFUSED, Problem
 from quorumbook.cluster.services.web.settings import ChainSettings
@@ -163,7 +163,7 @@ class Chain:
 
         Raises ChainError if the node cannot tell, and Problem after too many wrong signatures.
         """
-        meter = Meter.running
+        meter = current_step.meter
         if meter is None:
             return await self._check_signature(wallet, digest, signature)
         # One at a time, so that many contract wallets at one address are not taken for failures.
@@ -226,7 +226,7 @@ class Chain:
     async def _send(self, calls: list[Any], through: NodeProvider | None = None) -> Any:  # noqa: ANN401 - whatever a node answers
         from quorumbook.contracts.json_rpc import NodeError
 
-        meter = Meter.running
+        meter = current_step.meter
         if meter is not None and not self.settings.is_development:
             for share in filter(None, (meter.wallet, meter.share)):
                 share.take(Quota.CHAIN_CALLS, len(calls))

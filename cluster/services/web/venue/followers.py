@@ -16,7 +16,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.streams.reader import Answer, Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, Meter
+from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, current_step
 from quorumbook.cluster.services.web.venue.broker_client import BrokerClient
 from quorumbook.node.protocol.messages import MAX_QUERIES
 
@@ -50,7 +50,7 @@ class Followers:
     async def ask(self, log_index: int, subject: int, number: int, identifier: int = 0) -> Answer:
         """Return all records of a query, as of `log_index` or later. Raises ClientError."""
         question = subject, number, identifier
-        meter = Meter.running
+        meter = current_step.meter
         if meter is not None:
             meter.processor.charge(QUERY_SECONDS)
         own_room = self._room_of.setdefault(meter and meter.share, asyncio.Semaphore(_OF_CLIENT))

@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from typing import Final
 from weakref import WeakValueDictionary
 
-from quorumbook.cluster.services.web.fairness.metering import Meter, charged
+from quorumbook.cluster.services.web.fairness.metering import charged, current_step
 from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.http.problems import Problem
@@ -49,8 +49,8 @@ class HistoryThreads:
             own = self._turns.setdefault(asker.get(), asyncio.Semaphore(THREADS_PER_ASKER))
             await own.acquire()
             turns.callback(own.release)
-            if Meter.running is not None:
-                client = Meter.running.share
+            if current_step.meter is not None:
+                client = current_step.meter.share
                 work = charged(work, client.history, with_waits=True)
                 await _await_turn(client, patience, is_small=is_small)
             if isinstance(asker.get(), str):
