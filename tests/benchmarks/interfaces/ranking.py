@@ -109,15 +109,18 @@ async def _measure(
         commands.before(ports),
         async_playwright() as playwright,
         await playwright.chromium.launch(
-            executable_path=shutil.which("chromium"), args=FLAGS
+            executable_path=shutil.which("chromium"),
+            # The site accepts a page only from its own port, so a name leads to the proxy.
+            args=[*FLAGS, f"--host-resolver-rules=MAP localhost {HOST}:{web.ports[ports[0]]}"],
         ) as chromium,
         Client.local(stage.data) as operator,
         AsyncExitStack() as users,
     ):
-        near = await users.enter_async_context(user_at(stage, stage.url, chromium))
+        near = await users.enter_async_context(user_at(stage, stage.url, stage.url, chromium))
         with sessions.to_nodes():
             url = f"http://{HOST}:{web.ports[ports[0]]}"
-            far = await users.enter_async_context(user_at(stage, url, chromium))
+            site = f"http://localhost:{ports[0]}"
+            far = await users.enter_async_context(user_at(stage, url, site, chromium))
         bench = _Bench(distances, operator, near, far, servers)
         for size in SIZES:
             await stage.grow(size)

@@ -137,7 +137,8 @@ class User:
     """Connected clients at one distance from the exchange."""
 
     stage: Stage
-    url: str
+    site: str
+    """The address in the browser."""
     sdk: Client
     web: WebClient
     agent: Conversation
@@ -163,15 +164,15 @@ class User:
         """Open a page in a new browser that is logged in, and wait for an element."""
         async with await self.chromium.new_context() as context:
             name, _, value = self.stage.browser.cookie.partition("=")
-            await context.add_cookies([{"name": name, "value": value, "url": self.url}])
+            await context.add_cookies([{"name": name, "value": value, "url": self.site}])
             page = await context.new_page()
-            await page.goto(self.url + path, wait_until="commit")
+            await page.goto(self.site + path, wait_until="commit")
             await page.locator(shown).first.wait_for(timeout=60_000)
             return await page.locator("main").inner_text()
 
 
 @asynccontextmanager
-async def user_at(stage: Stage, url: str, chromium: Chromium) -> AsyncIterator[User]:
+async def user_at(stage: Stage, url: str, site: str, chromium: Chromium) -> AsyncIterator[User]:
     """Connect all clients."""
     async with AsyncExitStack() as stack:
         enter = stack.enter_async_context
@@ -192,4 +193,4 @@ async def user_at(stage: Stage, url: str, chromium: Chromium) -> AsyncIterator[U
         agent = await enter(
             in_process({URL_VARIABLE: url, KEY_VARIABLE: stage.agent_key}, real_money=True)
         )
-        yield User(stage, url, sdk, await enter(WebClient(url, stage.key)), agent, page, chromium)
+        yield User(stage, site, sdk, await enter(WebClient(url, stage.key)), agent, page, chromium)
