@@ -92,6 +92,9 @@ def test_small_exchange_is_changed_upgraded_and_restored_without_its_founder(
         team.type(SERVER, "systemctl start quorumbook-dump")
         wait_until(lambda: heartbeat in world.notices, WAIT_SECONDS, every=5)
         accounts = world.accounts()
+        # It copies the API keys once a minute, and before it is ready.
+        team.type(11, "systemctl restart quorumbook-backup@1")
+        team.type(11, "until curl -fs http://10.0.0.11:7403/readyz; do sleep 1; done")
 
         team.machines.pop(ANA).lose_power()
         replace(world, SERVER)
@@ -103,6 +106,7 @@ def test_small_exchange_is_changed_upgraded_and_restored_without_its_founder(
 
         assert standing(world, "US") != standing(world, "CH") == "ok"
         assert world.accounts() == accounts
+        trade(world)
         team.type(SERVER, "curl -fsS http://10.0.0.8:7404/readyz; quorumbook machine sync")
         jobs = {**JOBS, "quorumbook-web": 1, "quorumbook-settler": 3, "quorumbook-machine": 4}
         await_targets(team.machines[SERVER], jobs | _CLAIMER)

@@ -149,7 +149,7 @@ class Installation:
         return not proposal.change.old_node or newest.host != self.host
 
     def fill_database(self, *, has_history: bool, dump_key: bytes = b"") -> None:
-        """Let the web processes in, and restore the tables of an exchange that has run."""
+        """Restore the tables of an exchange that has run, and let the web processes in."""
         machine, proposal = self.machine, self.agreement.proposal
         point, is_loading = proposal.restore.point if proposal.restore else None, False
         if has_history and dump_key and not proposal.is_new:
@@ -163,7 +163,6 @@ class Installation:
             from quorumbook.cluster.operations.launch.upkeep.history_load import give_up
 
             self.person.warn(give_up(machine))
-        machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
         if not proposal.is_new:
             from quorumbook.cluster.operations.launch.restored_data import (
                 require_history_after,
@@ -176,6 +175,8 @@ class Installation:
                 require_history_after(proposal.restore_number, machine.database())
             places = machine.database(), machine.progress
             restore_database(self._backups(), point, *places, self.person, has_history=has_history)
+        # Last, or a web process that has survived would serve the empty tables, and write to them.
+        machine.admit_web(self.agreement.keys[DATABASE_LOGIN])
 
     def _backups(self) -> Store:
         from quorumbook.cluster.operations.launch.restored_data import open_backups

@@ -22,6 +22,7 @@ from quorumbook.cluster.services.backups.web_tables import (
     PICTURES,
     KeyCounts,
     count_keys,
+    has_rows,
     load_tables,
     revoke_keys_made_between,
     revoke_keys_of,
@@ -67,7 +68,7 @@ def restore_tables(
     in_backups = _copies_in_backups(store, TABLES_FILE, warn)
     file = scratch / TABLES_FILE
     alone = store.tables_copies()
-    newest = _fetch_first(store, sorted([*in_backups, *alone])[::-1], file, warn)
+    newest = _fetch_tables(store, sorted([*in_backups, *alone])[::-1], file, warn)
     if newest is None:
         raise StoreError(f"{store.address} has no undamaged copy of the database")
     load_tables(file, database)
@@ -81,7 +82,7 @@ def restore_tables(
             store.fetch(other.name, other.blake3, Path(folder, TABLES_FILE))
             revoke_keys_of(Path(folder, TABLES_FILE), database)
     file = scratch / f"pictures-{TABLES_FILE}"
-    if newest not in in_backups and _fetch_first(store, in_backups[::-1], file, warn):
+    if newest not in in_backups and _fetch_tables(store, in_backups[::-1], file, warn):
         load_tables(file, database, only=PICTURES)
     return RestoredTables(min(newest.created_ns, newest.written_ns), count_keys(database), later)
 
@@ -122,6 +123,23 @@ def _copies_in_backups(store: Store, name: str, warn: Tell) -> list[TablesCopy]:
             if file.path == name
         ]
     return found
+
+
+def _fetch_tables(
+    store: Store, copies: list[TablesCopy], target: Path, warn: Tell
+) -> TablesCopy | None:
+    """Fetch the first copy with rows, or else an empty one.
+
+    Backups go on while a lost database is replaced, so the newest may have the empty successor.
+    """
+    empty = []
+    for copy in copies:
+        if _fetch_first(store, [copy], target, warn):
+            if has_rows(target):
+                return copy
+            empty.append(copy)
+            target.unlink()
+    return _fetch_first(store, empty, target, warn)
 
 
 def _fetch_first(

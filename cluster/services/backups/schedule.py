@@ -34,7 +34,7 @@ from quorumbook.cluster.services.backups.log_copy import LogCopy
 from quorumbook.cluster.services.backups.priority import lower_priority
 from quorumbook.cluster.services.backups.statements import StatementCopy
 from quorumbook.cluster.services.backups.store import Backup, Store
-from quorumbook.cluster.services.backups.web_tables import copy_tables
+from quorumbook.cluster.services.backups.web_tables import copy_tables, has_rows
 from quorumbook.node.audit.archive import back_up_live
 
 LATE_SECONDS: Final = 120.0
@@ -291,6 +291,8 @@ class Schedule:
             # A restore takes the newest copy, and a backup has the time of its end. So it may hide
             # a copy with a change, such as a revoked key, that came while it was written.
             if digest == self._tables_digest and self._tables_time_ns >= self._backup_time_ns:
+                return
+            if not has_rows(file):  # It would expire the copies that a new database waits for.
                 return
             self.log.binding.require_in_place()
             time_ns = self._store.add_tables_copy(file, began_ns)

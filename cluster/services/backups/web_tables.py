@@ -91,6 +91,18 @@ def copy_tables(database: Database, target: Path, *, pictures: bool = True) -> b
     return digest.digest()
 
 
+def has_rows(file: Path) -> bool:
+    """Return whether a copy has any row. Otherwise its database may only replace a lost one."""
+    with (
+        closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy,
+        copy.transaction(read_only=True) as source,
+    ):
+        queries = [f"SELECT 1 FROM {table} LIMIT 1" for table in _tables_in(source)]  # noqa: S608
+        found = any(source.row(query) for query in queries)
+    _keep_one_file(file)
+    return found
+
+
 def remove_tables_rows(file: Path) -> None:
     """Leave only the history in a copy of a SQLite database: the web tables have their own file."""
     with (

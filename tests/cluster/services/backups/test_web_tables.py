@@ -11,6 +11,7 @@ from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.backups import contents
 from quorumbook.cluster.services.backups.database_restore import RestoredTables, restore_tables
+from quorumbook.cluster.services.backups.expiry import TABLES_COPIES_KEPT
 from quorumbook.cluster.services.backups.restore_point import RestorePoint
 from quorumbook.cluster.services.backups.store import Store
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
@@ -96,6 +97,36 @@ def test_new_database_gets_keys_revocations_and_pictures_but_no_logins(
     add_key(new, "of the new cluster", 600)
     restore(store, new, tmp_path / "repeated")
     assert valid(new) == {"early", "after the backup", "of the new cluster"}
+
+
+@pytest.mark.parametrize("has_tables", [False, True])
+def test_empty_successor_of_a_lost_database_does_not_hide_its_copies(
+    make: Maker, node: GrowingNode, store: Store, tmp_path: Path, *, has_tables: bool
+) -> None:
+    def back_up(address: str) -> None:
+        schedule = node.schedule(store, address)
+        schedule.run_once()
+        assert all(job.run() for job in schedule.jobs)
+
+    (lost_address, lost), (address, new) = make(f"lost{has_tables:d}"), make(f"new{has_tables:d}")
+    node.grow(10)
+    add_key(lost, "early", 10)
+    with lost.transaction() as transaction:
+        transaction.execute("INSERT INTO web_pictures VALUES ('sun', 'png', ?)", (b"\0",))
+    schedule = node.schedule(store, lost_address)
+    schedule.run_once()
+    add_key(lost, "after the backup", 20)
+    assert all(job.run() for job in schedule.jobs)
+    if has_tables:
+        new.migrate(SCHEMA, MIGRATIONS)
+    for _ in range(TABLES_COPIES_KEPT):
+        back_up(address)
+
+    restore(store, new, tmp_path / "scratch")
+
+    assert valid(new) == {"early", "after the backup"}
+    with new.transaction() as transaction:
+        assert transaction.rows("SELECT * FROM web_pictures") == [("sun", "png", b"\0")]
 
 
 def test_surviving_database_keeps_its_revocations_and_loses_later_keys(
