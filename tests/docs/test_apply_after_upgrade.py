@@ -20,17 +20,14 @@ from tests.support.namespaces.launching import (
     World,
     admit_traders,
     block_a_country,
-    install,
     launch,
     make_api_keys,
     renew_certificates,
-    running_world,
     standing,
     trade,
     withdraw,
 )
-from tests.support.namespaces.upgrading import upgrade_all
-from tests.support.releases import commit_released
+from tests.support.namespaces.upgrading import install_last_release, running_old_world, upgrade_all
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
@@ -57,7 +54,7 @@ _OFFER_AS_NEWEST: Final = (
 def launch_with_old_code(world: World) -> None:
     """Launch with the guide's file, without the settings that are applied later."""
     world.file = FILE.replace('["10.0.0.8"]', f'["10.0.0.8", "10.0.0.{_SHARED}"]')
-    install(world, commit_released(world.team.outside / "source"))
+    install_last_release(world)
     whole, world.file = world.file, re.sub(_LATER_SETTINGS, "", world.file)
     launch(world)
     world.file = whole
@@ -110,7 +107,7 @@ def check_hidden_keys(world: World) -> None:
 def test_upgraded_exchange_applies_only_newer_files_that_a_quorum_has_signed(
     tmp_path: Path,
 ) -> None:
-    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
+    with running_old_world(tmp_path) as world:
         launch_with_old_code(world)
         admit_traders(world)
         make_api_keys(world)

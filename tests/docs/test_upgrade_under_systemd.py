@@ -12,7 +12,6 @@ from tests.support.namespaces.launching import (
     World,
     admit_traders,
     make_api_keys,
-    running_world,
     trade,
     trading,
     withdraw,
@@ -26,6 +25,7 @@ from tests.support.namespaces.upgrading import (
     reboot,
     renew_site_certificate,
     replace_settings_as_packages_do,
+    running_old_world,
     switch,
     switch_rules,
     upgrade_all,
@@ -74,7 +74,7 @@ def go_back_and_forth(world: World) -> None:
 def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_back(
     tmp_path: Path,
 ) -> None:
-    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
+    with running_old_world(tmp_path) as world:
         launch_with_last_release(world)
         admit_traders(world)
         make_api_keys(world)

@@ -6,6 +6,7 @@ import sys
 import sysconfig
 from collections.abc import Mapping
 from pathlib import Path
+from typing import Final
 
 import pytest
 
@@ -13,12 +14,22 @@ from quorumbook.cluster.releases.installing import hash_of, pack
 from tests.released.release import upgraded_release
 from tests.support.paths import ROOT
 
-_COPIED = ("config/deployment", "config/monitoring", "config/requirements", "cluster/releases")
-_SITE = f".venv/lib/python{sysconfig.get_python_version()}/site-packages"
-_MAKEFILE = f"""\
+_COPIED: Final = (
+    "config/deployment",
+    "config/monitoring",
+    "config/requirements",
+    "cluster/releases",
+)
+DEBIANS_PYTHON: Final = "/usr/bin/python3.11"
+"""Servers of the last release have it, because it comes with Debian 12."""
+
+
+def _makefile(python: str, places: str) -> str:
+    """Return a Makefile whose environment finds its packages by the line `places`."""
+    return f"""\
 server:
-\t{sys.executable} -I -m venv --without-pip .venv
-\techo 'import site; site.addsitedir("{sysconfig.get_path("purelib")}")' >{_SITE}/shared.pth
+\t{python} -I -m venv --without-pip .venv
+\tcd .venv/lib/*/site-packages; echo '{places}' >shared.pth
 \techo '#!$(CURDIR)/.venv/bin/python' >.venv/bin/quorumbook
 \techo 'from quorumbook.cluster.__main__ import main; main()' >>.venv/bin/quorumbook
 \tchmod 755 .venv/bin/quorumbook
@@ -26,12 +37,18 @@ server:
 """
 
 
-def commit_release(checkout: Path, version: str, files: Mapping[str, str] | None = None) -> str:
+def commit_release(
+    checkout: Path,
+    version: str,
+    files: Mapping[str, str] | None = None,
+    python: str = sys.executable,
+) -> str:
     """Commit a version in a new or an earlier checkout, with that tag; return its release."""
     for name in _COPIED:
         unwanted = shutil.ignore_patterns("__pycache__")
         shutil.copytree(ROOT / name, checkout / name, ignore=unwanted, dirs_exist_ok=True)
-    for name, text in {"Makefile": _MAKEFILE, "VERSION": version, **(files or {})}.items():
+    makefile = _makefile(python, f'import site; site.addsitedir("{sysconfig.get_path("purelib")}")')
+    for name, text in {"Makefile": makefile, "VERSION": version, **(files or {})}.items():
         (checkout / name).parent.mkdir(exist_ok=True)
         (checkout / name).write_text(text)
     return _commit(checkout, version)
@@ -48,11 +65,25 @@ def unpack_released(folder: Path, *paths: str) -> None:
     subprocess.run(["tar", "-xC", folder], input=packed.stdout, check=True)
 
 
-def commit_released(checkout: Path) -> str:
-    """Make a release that runs the code of the last release, uncompiled; return its hash."""
+def install_released_packages(folder: Path) -> None:
+    """Install the packages that the last release has locked, for Debian's Python."""
+    if not Path(DEBIANS_PYTHON).exists():
+        pytest.skip(f"{DEBIANS_PYTHON} is not installed")
+    unpack_released(folder, "config/requirements")
+    locks = [f"-r{folder}/config/requirements/{name}.txt" for name in ("run", "server")]
+    pip = [sys.executable, "-m", "pip", "--python", DEBIANS_PYTHON, "install", "--quiet"]
+    subprocess.run([*pip, "--compile", "--no-deps", "--target", folder, *locks], check=True)
+    shutil.rmtree(folder / "config")
+
+
+def commit_released(checkout: Path, packages: str) -> str:
+    """Make a release that runs the last release's code, uncompiled, on Debian's Python.
+
+    A machine has that release's packages in the folder `packages`. Returns the release's hash.
+    """
     unpack_released(checkout, ":!tests", ":!docs")
-    places = f"\tprintf '%s\\n' $(CURDIR) {sysconfig.get_path('purelib')} >{_SITE}/shared.pth\n"
-    (checkout / "Makefile").write_text(_MAKEFILE + places)
+    places = f'import sys; sys.path += ["$(CURDIR)", "{packages}"]'
+    (checkout / "Makefile").write_text(_makefile(DEBIANS_PYTHON, places))
     return _commit(checkout, "released")
 
 

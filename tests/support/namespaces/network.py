@@ -133,6 +133,8 @@ class Network:
         """Keep all files in `folder`. Machines get the `programs`, wherever they are here."""
         self.names: dict[str, str] = {}
         """Addresses by name, for the machines that start from now on."""
+        self.mounts: list[Mount] = []
+        """More folders for the machines that start from now on."""
         self._folder = folder
         self._ending = ending
         self._count = 0
@@ -170,7 +172,7 @@ class Network:
         root = self._folder / f"{address}-{self._count}"
         settings: dict[str, Any] = {
             "root": str(root),
-            "mounts": [*self._install(root, users), *mounts],
+            "mounts": [*self._install(root, users), *self.mounts, *mounts],
             "socket": f"{SOCKETS}/{address}",
             "path": _PATH,
         }

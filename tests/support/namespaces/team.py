@@ -22,8 +22,11 @@ from tests.support.namespaces.network import Machine, Network
 
 NAMES: Final = dict(zip(OPERATORS, ("ana", "ben", "cleo"), strict=True))
 _INVITED: Final = NAMES | {NEW_OPERATOR: "dan"}
-_INSTALL: Final = """cd /{home}; rm /opt/quorumbook; mount -t tmpfs -o mode=755 none /usr/local/bin
-python3 -I source/cluster/releases/installing.py; chown -R --reference=. source
+_OWN_COMMANDS: Final = "mkdir -p /opt/local-bin; mount --bind /opt/local-bin /usr/local/bin\n"
+"""The rest of /usr is this computer's."""
+_INSTALL: Final = """cd /{home}; rm /opt/quorumbook
+PATH=/usr/local/bin:/usr/bin:$PATH python3 -I source/cluster/releases/installing.py
+chown -R --reference=. source
 echo 'PATH=/usr/local/bin:$PATH' >.profile"""
 _PATIENT_NODES: Final = """[Service]
 ExecStartPre=sh -c 'cd /var/lib/quorumbook/node-%i; grep -q timing node.toml || \
@@ -40,12 +43,15 @@ class Team:
         """`outside` has the safes, the project's checkout `source`, and the proxy's certificate."""
         self.machines: Final[dict[int, Machine]] = {}
         self.outside: Final = outside
-        self._network, self._providers = network, providers
+        self.network: Final = network
+        self.preparation = ""
+        """Commands that root runs on each new machine, before the installation."""
+        self._providers = providers
         self._begun: set[int] = set()
 
     def add(self, number: int) -> Machine:
         """Start a machine, install the programs, and set its person's variables."""
-        machine = start_machine(self._network, number, self.outside, has_systemd=True)
+        machine = start_machine(self.network, number, self.outside, has_systemd=True)
         self.machines[number] = machine
         folder = machine.root / "etc/systemd/system/quorumbook-node@.service.d"
         folder.mkdir()
@@ -53,7 +59,7 @@ class Team:
         (machine.root / "etc/timing.toml").write_text(_TIMING)
         shutil.copytree(self.outside / "source", self.home(number) / "source", symlinks=True)
         home = self.home(number).relative_to(machine.root)
-        machine.run(_INSTALL.format(home=home))
+        machine.run(_OWN_COMMANDS + self.preparation + _INSTALL.format(home=home))
         data = "/var/lib/operator/exchange" if number in PEOPLE else "/var/lib/quorumbook"
         self.export(number, {"QUORUMBOOK_DATA": data, "QUORUMBOOK_RPC": self._providers})
         self.export(number, {"QUORUMBOOK_PASSPHRASE": f"the long passphrase of {number}"})
@@ -64,10 +70,9 @@ class Team:
     def boot(self, number: int, *, address_after: int = 0) -> None:
         """Switch a machine on again, with its enabled units. Its address may be seconds late."""
         machine = self.machines[number]
-        self._network.boot(machine)
+        self.network.boot(machine)
         machine.run(
-            "mount -t tmpfs -o mode=755 none /usr/local/bin\n"
-            "ln -s /opt/quorumbook/.venv/bin/quorumbook /usr/local/bin\n"
+            f"{_OWN_COMMANDS}"
             "[ ! -d /etc/postgresql ] || install -d -o postgres /run/postgresql\n"
             "ip -4 address flush dev eth0\n"
             "systemctl start --no-block multi-user.target timers.target\n"

@@ -6,7 +6,10 @@ They are for the small exchange, in which SERVER has all of Debian's servers.
 import json
 import re
 import shutil
+import subprocess
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
@@ -16,7 +19,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
 from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.monitoring.rule_file import read_rules
-from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of
+from tests.support.namespaces.guide import WAIT_SECONDS, blocks_of, step
 from tests.support.namespaces.hosts import OPERATORS, SERVER, URL
 from tests.support.namespaces.launching import (
     BEN,
@@ -25,33 +28,67 @@ from tests.support.namespaces.launching import (
     World,
     install,
     launch,
+    running_world,
     sign_next_release,
     upgrade_operator,
 )
-from tests.support.releases import commit_released
+from tests.support.releases import commit_released, install_released_packages
 from tests.support.waiting import wait_until
 
 DEBIANS: Final = ("caddy", "postgresql@*-main", "prometheus", "prometheus-alertmanager")
 _OF_THIS_COMPUTER: Final = ("disk", "clock", "open files", "swap")
 """The checks of `doctor` whose results depend on where the test runs."""
+_OLD_PACKAGES: Final = "/opt/old-packages"
+_NEW_PYTHON: Final = "/opt/python3.14"
+
+
+@contextmanager
+def running_old_world(folder: Path) -> Iterator[World]:
+    """Run the small exchange's world, with the Pythons of the last release and of this one."""
+    if not shutil.which("micromamba"):
+        pytest.skip("conda-forge's Python needs micromamba")
+    # Both come from registries, which the world's network cannot reach.
+    install_released_packages(packages := folder / "old-packages")
+    create = ["micromamba", "create", "-qy", "-p", str(python := folder / "python3.14")]
+    create += ["--relocate-prefix", _NEW_PYTHON]
+    subprocess.run([*create, "-c", "conda-forge", "python=3.14"], check=True)
+    with running_world(folder, (11, 12, 13, SERVER)) as world:
+        mounts = [(str(packages), _OLD_PACKAGES, False), (str(python), _NEW_PYTHON, False)]
+        world.team.network.mounts += mounts
+        yield world
+
+
+@step
+def install_last_release(world: World) -> None:
+    """Install it on all machines, with Debian's Python."""
+    install(world, commit_released(world.team.outside / "source", _OLD_PACKAGES))
 
 
 def launch_with_last_release(world: World) -> None:
     """Launch the guide's exchange with the last release's code."""
-    install(world, commit_released(world.team.outside / "source"))
+    install_last_release(world)
     # Their packages do this.
     world.team.type(SERVER, "systemctl enable caddy postgresql prometheus prometheus-alertmanager")
     launch(world)
 
 
+@step
 def upgrade_all(world: World) -> None:
-    """Let two operators sign this checkout's code, and run one command on every machine."""
-    sign_next_release(world.team)
+    """Do the changelog's steps: install the new Python, sign, and run one command everywhere."""
+    team = world.team
+    team.preparation = f"ln -s {_NEW_PYTHON}/bin/python3.14 /usr/local/bin/\n"
+    for machine in team.machines.values():
+        machine.run(team.preparation)
+    sign_next_release(team, "python3.14")
     switch(world, *world.servers)
     for number in OPERATORS:
-        upgrade_operator(world.team, number)
+        upgrade_operator(team, number)
+    for machine in team.machines.values():
+        where = "/opt/quorumbook/.venv/bin/python -c 'import sys; print(sys.base_prefix)'"
+        assert machine.run(where).strip() == _NEW_PYTHON
 
 
+@step
 def switch(world: World, *servers: int, back: bool = False) -> None:
     """Let servers go to the release that was signed last, or back from it, all at once."""
     for number in servers:
@@ -59,6 +96,7 @@ def switch(world: World, *servers: int, back: bool = False) -> None:
     world.team.finish()
 
 
+@step
 def switch_rules(world: World) -> None:
     """Two operators take the upgrade's last step, which `doctor` has asked for."""
     await_well(world, but="trading rules")
@@ -89,6 +127,7 @@ def await_well(world: World, *servers: int, but: str = "") -> None:
             time.sleep(5)
 
 
+@step
 def await_new_rules(world: World) -> None:
     """Wait until Prometheus evaluates exactly this release's rules, and reads Alertmanager."""
 
@@ -106,6 +145,7 @@ def await_new_rules(world: World) -> None:
     wait_until(is_current, WAIT_SECONDS / 2, every=3)
 
 
+@step
 def crash_servers(world: World) -> None:
     """Kill each of Debian's servers, and wait until all are back."""
     for name in DEBIANS:
@@ -120,6 +160,7 @@ def crash_servers(world: World) -> None:
     await_well(world, SERVER)
 
 
+@step
 def reboot(world: World, number: int) -> None:
     """Cut a server's power. Its address returns only after its units have tried to start."""
     machine = world.team.machines[number]
@@ -129,6 +170,7 @@ def reboot(world: World, number: int) -> None:
     await_well(world, number)
 
 
+@step
 def replace_settings_as_packages_do(world: World) -> None:
     """Put Debian's own files back and restart their servers. The timer must repair that."""
     root = world.team.machines[SERVER].root
@@ -138,6 +180,7 @@ def replace_settings_as_packages_do(world: World) -> None:
     await_well(world, SERVER)
 
 
+@step
 def renew_site_certificate(world: World) -> None:
     """Replace the proxy's certificate: first by half a file, which is refused."""
     team, authority = world.team, make_authority()
@@ -154,6 +197,7 @@ def renew_site_certificate(world: World) -> None:
     team.type(SERVER, f"until curl -fs --cacert new.pem {URL}/readyz; do sleep 3; done")
 
 
+@step
 def upgrade_postgresql(world: World, programs: Path) -> None:
     """Follow "A new PostgreSQL" with the version in the folder `programs`. A reboot hides it."""
     team, prefix = world.team, programs.parent
