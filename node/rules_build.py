@@ -12,7 +12,7 @@ from blake3 import blake3
 
 from quorumbook.node.domain.entries import NEWEST_RULES
 
-RELEASED_RULES: Final = 8
+RELEASED_RULES: Final = 9
 """The newest rules that no later version changes. Raise it with each release, and store their logs
 with `python -m tests.released.rule_logs`."""
 _CORE: Final = ("domain", "engine", "protocol")
