@@ -21,6 +21,7 @@ class Waits:
     """Queries, commands and web requests that began while no other was on its way."""
     requests: int = 0
     logins: int = 0
+    most_at_once: int = 0
     _running: int = 0
 
     def counting(self, send: Callable[..., Awaitable[Any]]) -> Callable[..., Awaitable[Any]]:
@@ -30,6 +31,7 @@ class Waits:
             self.round_trips += not self._running
             self.requests += 1
             self._running += 1
+            self.most_at_once = max(self.most_at_once, self._running)
             try:
                 return await send(*arguments, **options)
             finally:

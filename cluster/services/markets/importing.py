@@ -81,7 +81,7 @@ async def plan_import(
     require_movable_markets(file, status)
     _require_tournaments(file, status)
     running = await refuse_edited_rules(client, file, catalogue)
-    listings = await each(partial(steps.survey, client), file.events)
+    listings = await each(partial(steps.survey, client), file.events, steps.SURVEYED_AT_ONCE)
     planned = Import(client.cluster_id, listings, list(file.notes))
     if any(one.event is None for one in listings):
         if not is_staff(client):

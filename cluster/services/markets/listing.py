@@ -34,6 +34,9 @@ from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 RULES_WITH_DELAY: Final = since.TAKER_DELAY
+SURVEYED_AT_ONCE: Final = 16
+"""Events of a file, and markets of each. The two multiply, and a query whose confirmation stands
+behind thousands of others runs out of time."""
 _MARGINS_SECONDS: Final = (1, 4, 16)
 """A time must be in the log's future when its command arrives, however long that takes."""
 
@@ -87,11 +90,11 @@ async def survey(client: Client, plan: EventPlan, event: EventRecord | None = No
     named = {name_key(one.name): one for one in await client.queries.markets(listing.event.number)}
     # Only its key finds a spare place, before and after it has got a name.
     keys = [market_key(plan, spare) for spare in plan.spares]
-    places = await each(partial(queries.market_by_key, of_staff=of_staff), keys)
+    places = await each(partial(queries.market_by_key, of_staff=of_staff), keys, SURVEYED_AT_ONCE)
     named |= {name_key(one.name): at for one, at in zip(plan.spares, places, strict=True) if at}
     existing = [market for market in plan.with_spares if name_key(market.name) in named]
     listing.markets = {market.name: named[name_key(market.name)] for market in existing}
-    await each(partial(_survey_market, client, listing), existing)
+    await each(partial(_survey_market, client, listing), existing, SURVEYED_AT_ONCE)
     return listing
 
 

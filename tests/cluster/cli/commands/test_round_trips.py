@@ -3,6 +3,7 @@
 import subprocess
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any, Final
 
 import pytest
@@ -67,6 +68,18 @@ def test_events_open_while_the_next_are_created(terminal: Terminal) -> None:
     assert waits.round_trips < 7 * events  # One after the other, each takes twelve.
     assert counted(terminal, "market", "import", file, "--dry-run")[1].round_trips < events
     assert counted(terminal, "market", "list")[1].round_trips < events / 2
+
+
+def test_many_wide_events_are_not_all_read_at_once(tmp_path: Path) -> None:
+    """With signed commands, a query fails if it stands behind thousands to be confirmed."""
+    rows = [f"Heat {event},Lane {lane},in 30d" for event in range(20) for lane in range(20)]
+    path = tmp_path / "heats.csv"
+    path.write_text("\n".join(["event,market,opens", *rows]))
+    with running_cluster(tmp_path / "data") as own:  # Other tests count the pages of all markets.
+        own("market", "import", str(path))
+        again, waits = counted(own, "market", "import", str(path), "--dry-run")
+    assert again["new"] == 0
+    assert waits.most_at_once < 300
 
 
 def test_failed_event_ends_the_import_and_earlier_ones_open(
