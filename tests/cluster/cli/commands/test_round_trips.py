@@ -139,9 +139,11 @@ def test_names_in_many_orders_are_looked_up_in_one_list(terminal: Terminal) -> N
         NewOrder(market=one, intent=Intent.BUY_YES, price=1_000, lots=500) for one in named
     )
     with SyncClient(lambda: Client.local(terminal.data)) as client:
+        with counted_waits() as one_list:  # Its pages depend on what other tests have listed.
+            client.queries.markets(archived=False)
         with counted_waits() as waits, pytest.raises(ArgumentError, match="2 markets have this"):
             client.orders.place_many([*orders, twin], account=account)
-        assert waits.requests == 2
+        assert waits.requests == 2 * one_list.requests
         client.orders.place_many(orders, account=account)
         placed = [client.queries.market(one.market) for one in client.queries.open_orders(account)]
     assert [one and one.name for one in placed] == names
