@@ -24,9 +24,9 @@ _HOME_WIN: Final = {
 
 
 def shipped_settings(sources: Path) -> str:
-    """Return a version's example, without a token, a maker, fees or long waits."""
+    """Return a version's example, without a token, odds, a maker, fees or long waits."""
     text = (sources / "config" / "examples" / FILE).read_text().partition("\n[matches.odds]")[0]
-    text = re.sub(r"(?m)^(headers|picture|liquidity|fees|poll) = .*\n", "", text)
+    text = re.sub(r"(?m)^(headers|picture|lines|liquidity|fees|poll) = .*\n", "", text)
     return text.replace("[[matches]]\n", '[[matches]]\npoll = "1s"\nchallenge = "20s"\n')
 
 
