@@ -37,7 +37,8 @@ class MakerMetrics:
             f"market {number} has traded with other terms than the file has"
             for number in now.edited[:1]
         )
-        return now.trouble or stop or next(reasons, "") or edited or next(sources, "") or house
+        quotes = stop or next(reasons, "") or edited or next(sources, "")
+        return now.trouble or "; ".join(filter(None, (quotes, house)))
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; the pages of metrics are made from their help texts."""
