@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.services.web.fairness.metering import Meter
+from quorumbook.cluster.services.web.fairness.metering import Meter, current_step
 from quorumbook.cluster.services.web.fairness.waits import (
     WAITS_MAX,
     Stage,
@@ -83,7 +83,7 @@ def test_overlapping_waits_count_once_and_the_rest_is_the_web_process() -> None:
 def test_request_keeps_a_bounded_number_of_waits(monkeypatch: pytest.MonkeyPatch) -> None:
     meter = new_meter()
     meter.waits = []
-    monkeypatch.setattr(Meter, "running", meter)
+    monkeypatch.setattr(current_step, "meter", meter)
     for _ in range(2 * WAITS_MAX):
         with WaitingFor(Stage.DATABASE):
             pass
