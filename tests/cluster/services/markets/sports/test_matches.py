@@ -253,8 +253,8 @@ async def test_scheduler_that_is_killed_while_it_lists_goes_on(world: World, com
     task = world.exchange.start(season.scheduler.run())
     while not await world.queries.events():
         await asyncio.sleep(0)
-    index = first.venue.log_index
-    while first.venue.log_index < index + 2 * commands - 2:
+    before = first.venue.state.commands  # Several of them can share one log entry.
+    while first.venue.state.commands < before + 2 * commands - 2:
         await asyncio.sleep(0)
     await world.exchange.stop(task)
     await world.until(3)
