@@ -16,6 +16,7 @@ from tests.support.namespaces.launching import (
     BEN,
     FILE,
     LARGE_HOSTS,
+    World,
     add_house,
     add_programs,
     admit_traders,
@@ -42,6 +43,13 @@ from tests.support.waiting import wait_until
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
 _CLAIMER = {"quorumbook-claimer": 1}
 _ORIGIN = "https://app.example"
+_IS_LOADED = "journalctl -u quorumbook-load | grep -q 'was loaded from the newest dump'"
+
+
+def back_up_api_keys(world: World) -> None:
+    """Restart a node's backups, which copy the keys once a minute and before they are ready."""
+    world.team.type(11, "systemctl restart quorumbook-backup@1")
+    world.team.type(11, "until curl -fs http://10.0.0.11:7403/readyz; do sleep 1; done")
 
 
 def test_exchange_is_launched_upgraded_and_restored_and_pays_a_withdrawal(tmp_path: Path) -> None:
@@ -92,15 +100,12 @@ def test_small_exchange_is_changed_upgraded_and_restored_without_its_founder(
         team.type(SERVER, "systemctl start quorumbook-dump")
         wait_until(lambda: heartbeat in world.notices, WAIT_SECONDS, every=5)
         accounts = world.accounts()
-        # It copies the API keys once a minute, and before it is ready.
-        team.type(11, "systemctl restart quorumbook-backup@1")
-        team.type(11, "until curl -fs http://10.0.0.11:7403/readyz; do sleep 1; done")
+        back_up_api_keys(world)
 
         team.machines.pop(ANA).lose_power()
         replace(world, SERVER)
         team.read(SERVER, "The history will load behind the running site")
-        loaded = "journalctl -u quorumbook-load | grep -q 'was loaded from the newest dump'"
-        team.type(SERVER, f"until {loaded}; do sleep 3; done")
+        team.type(SERVER, f"until {_IS_LOADED}; do sleep 3; done")
         world.notices.clear()
         renew_certificates(world)
 

@@ -38,6 +38,8 @@ def name_markets_file(data: Path, file: Path) -> None:
     record = data / "markets.json"
     content = {**json.loads(record.read_text()), "file": str(file)}
     record.write_text(json.dumps(content, separators=(",", ":")))
+    if (saved := data / "exchange.toml").exists():  # Releases up to 0.8.0 have none.
+        saved.write_text(re.sub(r"(?m)^markets = .*", f'markets = "{file}"', saved.read_text()))
 
 
 def shorten_store_path(data: Path) -> None:
