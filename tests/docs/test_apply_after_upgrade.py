@@ -37,6 +37,8 @@ _LATER_SETTINGS: Final = (
 )
 _SHARED: Final = 13
 """This node's machine also has a web process."""
+_ALLOW_SHARING: Final = ("cluster/public_file/file_checks.py", '("web", "proxy", ', '("proxy", ')
+"""Only version 0.5.0 could launch that. Its exchanges may still have it after their upgrades."""
 _WITH_BUCKET: Final = """python - <<END
 import os, pathlib, time
 from quorumbook.cluster.services.backups.store import open_files
@@ -54,7 +56,7 @@ _OFFER_AS_NEWEST: Final = (
 def launch_with_old_code(world: World) -> None:
     """Launch with the guide's file, without the settings that are applied later."""
     world.file = FILE.replace('["10.0.0.8"]', f'["10.0.0.8", "10.0.0.{_SHARED}"]')
-    install_last_release(world)
+    install_last_release(world, _ALLOW_SHARING)
     whole, world.file = world.file, re.sub(_LATER_SETTINGS, "", world.file)
     launch(world)
     world.file = whole

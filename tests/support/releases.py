@@ -76,12 +76,17 @@ def install_released_packages(folder: Path) -> None:
     shutil.rmtree(folder / "config")
 
 
-def commit_released(checkout: Path, packages: str) -> str:
+def commit_released(checkout: Path, packages: str, *edits: tuple[str, str, str]) -> str:
     """Make a release that runs the last release's code, uncompiled, on Debian's Python.
 
-    A machine has that release's packages in the folder `packages`. Returns the release's hash.
+    A machine has that release's packages in the folder `packages`. An edit has a file, a text in
+    it, and its replacement. Returns the release's hash.
     """
     unpack_released(checkout, ":!tests", ":!docs")
+    for name, old, new in edits:
+        source = (checkout / name).read_text()
+        assert old in source
+        (checkout / name).write_text(source.replace(old, new))
     places = f'import sys; sys.path += ["$(CURDIR)", "{packages}"]'
     (checkout / "Makefile").write_text(_makefile(DEBIANS_PYTHON, places))
     return _commit(checkout, "released")

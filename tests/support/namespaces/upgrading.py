@@ -59,9 +59,9 @@ def running_old_world(folder: Path) -> Iterator[World]:
 
 
 @step
-def install_last_release(world: World) -> None:
-    """Install it on all machines, with Debian's Python."""
-    install(world, commit_released(world.team.outside / "source", _OLD_PACKAGES))
+def install_last_release(world: World, *edits: tuple[str, str, str]) -> None:
+    """Install it on all machines, with Debian's Python. `commit_released` explains `edits`."""
+    install(world, commit_released(world.team.outside / "source", _OLD_PACKAGES, *edits))
 
 
 def launch_with_last_release(world: World) -> None:
