@@ -252,6 +252,10 @@ class Database(ABC):
                 raise
             self._keep(connection)
 
+    def prepare_rows(self, rows: Sequence[Sequence[object]]) -> Sequence[Sequence[object]]:
+        """Do that work for an `insert` or `upsert` of these rows which needs no transaction."""
+        return rows
+
     def _begun(self, limits: WaitLimits, *, read_only: bool) -> Any:  # noqa: ANN401
         """Return a connection in a new transaction. Replace one that was closed while idle."""
         try:

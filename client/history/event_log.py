@@ -14,11 +14,6 @@ WHOLE_ENTRY: Final = (1 << 31) - 1
 """As an ordinal: behind all events of a log entry."""
 
 
-def pack_frames(frames: bytes) -> bytes:
-    """Return events as the table has them."""
-    return zlib.compress(frames, 1)
-
-
 def unpack_frames(packed: bytes) -> bytes:
     """Return the events in a row of the table."""
     return zlib.decompress(packed)

@@ -36,8 +36,7 @@ try:
     from quorumbook.client.history.postgresql_binary import (
         IntegerArray,
         IntegerArrayDumper,
-        copied_integers,
-        integer_arrays,
+        integer_rows,
     )
     from quorumbook.client.history.postgresql_claim import PostgresqlClaim
     from quorumbook.client.history.postgresql_connection import (
@@ -109,12 +108,12 @@ class PostgresqlTransaction(Transaction):
 
     def insert(self, table: str, columns: Sequence[str], rows: Sequence[Sequence[object]]) -> None:
         """Insert many rows with COPY."""
-        packed = copied_integers(rows)
+        packed = integer_rows(rows)
         form = "" if packed is None else " (FORMAT BINARY)"
         statement = f"COPY {table} ({', '.join(columns)}) FROM STDIN{form}"
         with self._connection.cursor() as cursor, cursor.copy(statement) as copy:
             if packed is not None:
-                copy.write(packed)
+                copy.write(packed.for_copy())
                 return
             for row in rows:
                 copy.write_row(row)
@@ -134,11 +133,11 @@ class PostgresqlTransaction(Transaction):
         of_one_row = f"{insert} VALUES ({', '.join('?' * len(columns))}) {conflict}"
         if len(rows) == 1:
             self.execute(of_one_row, rows[0])
-        elif arrays := integer_arrays(rows):
+        elif packed := integer_rows(rows):
             # The text is the same for any number of rows, so the server plans it only once.
             # After FROM, `unnest` would first store each column in a table of its own.
             places = ", ".join(["unnest(?)"] * len(columns))
-            self.execute(f"{insert} SELECT {places} {conflict}", arrays)
+            self.execute(f"{insert} SELECT {places} {conflict}", packed.arrays())
         elif len(rows) >= COPIED_LEAST and self.row(_MAY_USE_TEMPORARY) == (True,):
             new = f"new_{table}"
             self._connection.execute(
@@ -152,8 +151,9 @@ class PostgresqlTransaction(Transaction):
 
     def rows_for_each(self, selected: str, values: Sequence[Sequence[int]]) -> list[Row]:
         """Return `selected` for each of some rows of integers, with one statement."""
-        if (arrays := integer_arrays(values)) is None:
+        if (packed := integer_rows(values)) is None:
             return super().rows_for_each(selected, values)
+        arrays = packed.arrays()
         columns = ", ".join(f"unnest(?) AS column{at}" for at in range(1, len(arrays) + 1))
         statement = _with_places(f"SELECT {selected} FROM (SELECT {columns}) AS v")  # noqa: S608 - from the program
         # Not prepared, for the reason at _PREPARED_MOST.
@@ -251,6 +251,10 @@ class PostgresqlDatabase(Database):
         name = f"PostgreSQL database {parts.get('dbname') or 'of the user'} at {host}"
         super().__init__(name, limits)
         self._address = address
+
+    def prepare_rows(self, rows: Sequence[Sequence[object]]) -> Sequence[Sequence[object]]:
+        """Pack rows of integers."""
+        return integer_rows(rows) or rows
 
     def claim(self, name: str, seconds: float = CLAIM_SECONDS) -> Claim | None:
         """Take a lock of the server on a connection of its own, with which it ends."""

@@ -10,7 +10,7 @@ import struct
 from array import array
 from collections.abc import Sequence
 from itertools import starmap
-from typing import Final
+from typing import Any, Final
 
 from psycopg.adapt import Dumper
 from psycopg.postgres import types
@@ -41,35 +41,50 @@ class IntegerArrayDumper(Dumper):  # type: ignore[misc, unused-ignore]
         return obj
 
 
-def copied_integers(rows: Rows) -> bytes | None:
-    """Return rows as a binary COPY into BIGINT columns; None unless there are only integers."""
-    if (parts := _packed(rows, "2x", "4xq")) is None:
-        return None
-    packed, size = bytearray().join(parts), len(parts[0])
-    packed[1::size] = bytes([len(rows[0])]) * len(rows)
-    for at in range(5, size, len(_EMPTY_VALUE)):
-        packed[at::size] = b"\x08" * len(rows)
-    return b"".join((_COPY_BEGINS, packed, _COPY_ENDS))
+class IntegerRows(Sequence[Sequence[object]]):
+    """Rows that are packed and sorted already."""
+
+    def __init__(self, rows: Rows) -> None:
+        """Take at least one row. Raises struct.error unless all values are 64-bit integers."""
+        self._columns = len(rows[0])
+        self._row = struct.Struct(">" + "4xq" * self._columns)
+        self._packed = sorted(starmap(self._row.pack, rows))
+
+    def __len__(self) -> int:
+        """Return the number of rows."""
+        return len(self._packed)
+
+    def __getitem__(self, at: Any) -> Any:  # noqa: ANN401 - nobody asks for slices
+        """Return a row."""
+        return self._row.unpack(self._packed[at])
+
+    def for_copy(self) -> bytes:
+        """Return the rows as a binary COPY into BIGINT columns."""
+        head = self._columns.to_bytes(2)
+        rows, size = bytearray(head).join([b"", *self._packed]), len(head) + self._row.size
+        for at in range(len(head) + 3, size, len(_EMPTY_VALUE)):
+            rows[at::size] = b"\x08" * len(self)
+        return b"".join((_COPY_BEGINS, rows, _COPY_ENDS))
+
+    def arrays(self) -> list[IntegerArray]:
+        """Return each column as an array."""
+        # A value has three words of four bytes, and the first is for its length.
+        words, step = array("I", b"".join(self._packed)), 3 * self._columns
+        column, arrays = array("I", _EMPTY_VALUE) * len(self), []
+        begins = _ARRAY_BEGINS.pack(1, 0, _BIGINT.oid, len(self), 1)
+        for at in range(0, step, 3):
+            column[1::3], column[2::3] = words[at + 1 :: step], words[at + 2 :: step]
+            arrays.append(IntegerArray(begins + column.tobytes()))
+        return arrays
 
 
-def integer_arrays(rows: Rows) -> list[IntegerArray] | None:
-    """Return each column as an array; None unless there are only integers."""
-    if (parts := _packed(rows, "", "q")) is None:
-        return None
-    # In words of four bytes, a value has two here, and three with its length in an array.
-    words, step = array("I", b"".join(parts)), 2 * len(rows[0])
-    column, arrays = array("I", _EMPTY_VALUE) * len(rows), []
-    begins = _ARRAY_BEGINS.pack(1, 0, _BIGINT.oid, len(rows), 1)
-    for at in range(0, step, 2):
-        column[1::3], column[2::3] = words[at::step], words[at + 1 :: step]
-        arrays.append(IntegerArray(begins + column.tobytes()))
-    return arrays
-
-
-def _packed(rows: Rows, head: str, value: str) -> list[bytes] | None:
+def integer_rows(rows: Rows) -> IntegerRows | None:
+    """Return rows in their packed form; None unless there are only integers."""
+    if isinstance(rows, IntegerRows):
+        return rows
     if not rows or not all(type(one) is int for one in rows[0]):
         return None
     try:
-        return sorted(starmap(struct.Struct(f">{head}{value * len(rows[0])}").pack, rows))
+        return IntegerRows(rows)
     except struct.error:  # A later row has something else.
         return None

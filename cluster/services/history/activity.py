@@ -51,11 +51,22 @@ def add_activity(batch: Batch, entries: Sequence[Entry], owners: Mapping[int, in
     _add_trades(batch, _trades_in(entries), owners)
 
 
-def add_orders(batch: Batch, orders: Iterable[Sequence[int]]) -> None:
-    """Note whose some orders are. Each begins with its account and its ID."""
-    blocks = {(order[1] // ORDERS_A_BLOCK, order[0]) for order in orders}
-    key = ("block", "account")
-    batch.upsert("history_order_blocks", key, [*blocks], key=key)
+def add_orders(batch: Batch, orders: Iterable[Sequence[int]], highest_block: int) -> int:
+    """Note whose some orders are. Each begins with its account and its ID.
+
+    Rows above the table's `highest_block` need no search for a conflict. Returns the new highest.
+    """
+    rows = {(order[1] // ORDERS_A_BLOCK, order[0]) for order in orders}
+    table, key = "history_order_blocks", ("block", "account")
+    batch.upsert(table, key, [row for row in rows if row[0] <= highest_block], key=key)
+    batch.insert(table, key, new := [row for row in rows if row[0] > highest_block])
+    return max(new)[0] if new else highest_block
+
+
+def read_highest_block(transaction: Transaction) -> int:
+    """Return the highest block of order IDs that has a row; -1 for none."""
+    ((block,),) = transaction.rows("SELECT COALESCE(MAX(block), -1) FROM history_order_blocks")
+    return int(block)
 
 
 def _trades_in(entries: Iterable[Entry]) -> Iterator[_Trades]:
@@ -178,7 +189,7 @@ def catch_up_activity(database: Database) -> None:
         )
         _add_cash(transaction, transaction.rows(_LATER_CASH, mark))
         for rows in transaction.iterate(_LATER_TRADES, mark):
-            batch = Batch()
+            batch = Batch(database)
             _add_trades(batch, rows, owners)
             batch.run(transaction)
         transaction.execute(

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.history.database import Database, Transaction
 
 Rows = Sequence[Sequence[object]]
 
 
 class Batch:
-    """One thread fills it, and another may run it. So nobody changes what it was given."""
+    """One thread fills it, and another may run it. So nobody changes what it was given.
 
-    def __init__(self) -> None:
+    The first thread also prepares the rows, because the database is idle while the second computes.
+    """
+
+    def __init__(self, database: Database) -> None:
         """Begin without statements."""
+        self._prepare = database.prepare_rows
         self._steps: list[Callable[[Transaction], object]] = []
 
     def add(self, step: Callable[[Transaction], object]) -> None:
@@ -23,7 +27,8 @@ class Batch:
     def insert(self, table: str, columns: Sequence[str], rows: Rows) -> None:
         """Add a `Transaction.insert`, if there are rows."""
         if rows:
-            self.add(lambda transaction: transaction.insert(table, columns, rows))
+            ready = self._prepare(rows)
+            self.add(lambda transaction: transaction.insert(table, columns, ready))
 
     def upsert(
         self,
@@ -36,7 +41,8 @@ class Batch:
     ) -> None:
         """Add a `Transaction.upsert`, if there are rows."""
         if rows:
-            self.add(lambda one: one.upsert(table, columns, rows, key=key, changes=changes))
+            ready = self._prepare(rows)
+            self.add(lambda one: one.upsert(table, columns, ready, key=key, changes=changes))
 
     def run(self, transaction: Transaction) -> None:
         """Run all steps in their order."""

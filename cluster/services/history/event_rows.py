@@ -6,6 +6,7 @@ there are no objects for single events.
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable
 from struct import Struct
 from typing import Final, NamedTuple
@@ -13,6 +14,7 @@ from typing import Final, NamedTuple
 from quorumbook.client.event_types.events import iterate_events
 from quorumbook.client.event_types.private_events import ParlayChanged
 from quorumbook.client.formats import events as formats
+from quorumbook.client.history.books import Levels
 from quorumbook.client.history.parlays import LEGS, PARLAY_COLUMNS, PARLAYS
 from quorumbook.client.history.records import EntryType, OrderState, PastLeg
 from quorumbook.client.names import text_of
@@ -32,8 +34,9 @@ from quorumbook.node.domain.terms import (
     ParlayState,
 )
 
-_KIND: Final = Struct("<ih")
-# Most private events rest or close an order. So each is first read as such, with its header.
+# Most public events change a depth, and most private ones rest or close an order. So each is first
+# read as such, with its header.
+_AS_DEPTH: Final = Struct("<ih14xi16xiiq")
 _AS_ORDER: Final = Struct("<ihxxqii8xqqqiiqh")
 _PADDING: Final = bytes(_AS_ORDER.size)
 """Behind the last event, which may be shorter."""
@@ -81,6 +84,8 @@ class EventRows:
         self._left_out = 0
         """One bit for each eliminated outcome, which the next conversion or merge leaves out."""
         self.orders: dict[int, OrderRow] = {}
+        self.depths: defaultdict[int, Levels] = defaultdict(dict)
+        """The last size of each level that has changed, by market."""
         self.trades: list[tuple[int, ...]] = []
         self.candles: dict[tuple[int, int, int], Candle] = {}
         self.market_states: list[tuple[int, ...]] = []
@@ -301,13 +306,15 @@ class EventRows:
     def take_public(self, frames: bytes) -> None:
         """Take events of markets. Of a parlay, only its trades and its final price are kept."""
         size, offset, header = len(frames), 0, formats.HEADER.unpack_from
-        read_kind = _KIND.unpack_from
+        frames, read, depths = frames + _PADDING, _AS_DEPTH.unpack_from, self.depths
         while offset < size:
-            length, kind = read_kind(frames, offset)
+            length, kind, market, price, side, lots = read(frames, offset)
             start = offset
             offset += length
             if kind == layout.DEPTH:
-                continue  # The log has it: see `history_books`.
+                if market < FIRST_PARLAY:
+                    depths[market][side, price] = lots
+                continue
             _, _, log_index, ordinal, market, _, stamp_ns = header(frames, start)
             if kind == layout.FILL:
                 fields = formats.FILL.unpack_from(frames, start)

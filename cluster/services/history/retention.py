@@ -13,7 +13,7 @@ from struct import Struct
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, Transaction
-from quorumbook.client.history.event_log import pack_frames, unpack_frames
+from quorumbook.client.history.event_log import unpack_frames
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.moved_months import local_orders, local_since_ns
 from quorumbook.client.history.records import EntryType, OrderState, StatementEntry
@@ -24,6 +24,7 @@ from quorumbook.cluster.runtime.catalogue.reward_earnings import first_open_day
 from quorumbook.cluster.runtime.catalogue.reward_terms import day_text, read_settings
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.compression import pack_frames
 from quorumbook.cluster.services.history.other_servers import (
     ORDERS,
     changing_months,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 from functools import partial
 from typing import TYPE_CHECKING, Final
@@ -25,6 +26,8 @@ if TYPE_CHECKING:
 _SWITCH_SECONDS: Final = 0.0002
 """After each answer of the database, the writing thread waits so long for the one that decodes.
 With Python's 5 ms, the database would be idle for much of a transaction."""
+_YOUNG_OBJECTS: Final = 500_000
+"""More than the rows of a transaction, so that the garbage collector does not scan those."""
 _log = structlog.get_logger()
 
 
@@ -34,6 +37,7 @@ async def run(source: Source, address: str, metrics: Address | None) -> None:
     Raises OSError, and DatabaseError if the database is set up wrongly.
     """
     sys.setswitchinterval(_SWITCH_SECONDS)
+    gc.set_threshold(_YOUNG_OBJECTS)
     recorder = Recorder(address, source.reader)
     await until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
     _log.info("history_stopped", log_index=recorder.progress.recorded_index)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from struct import Struct
 from typing import Final
 
@@ -19,17 +19,25 @@ _HEAD: Final = Struct("<ihxxq4xi")
 _DEPTH: Final = Struct("<40xiiq")
 
 
-def save_books(transaction: Transaction, log_index: int, ordinal: int, events: int) -> None:
+def save_books(
+    transaction: Transaction,
+    log_index: int,
+    ordinal: int,
+    events: int,
+    changes: Mapping[int, Levels] | None = None,
+) -> None:
     """Save the depth after an event, of all markets that have changed since the last time.
 
-    `events` is the number of public events up to there.
+    `events` is the number of public events up to there. `changes` has the last size of each level
+    that has changed, by market. Without it, they are read from the log.
     """
     last = transaction.row(
         "SELECT log_index, ordinal FROM history_books WHERE market = ? "
         "AND (log_index, ordinal) < (?, ?) ORDER BY log_index DESC, ordinal DESC LIMIT 1",
         (ALL_MARKETS, log_index, ordinal),
     ) or (0, WHOLE_ENTRY)
-    changes = _changes(frames_after(transaction, MARKET_DATA, *last), log_index)
+    if changes is None:
+        changes = _changes(frames_after(transaction, MARKET_DATA, *last), log_index)
     where = log_index, ordinal, events
     rows = [(ALL_MARKETS, *where, b"")]
     for market, saved in _saved(transaction, sorted(changes), last):

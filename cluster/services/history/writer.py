@@ -7,6 +7,7 @@ where its events begin, so that none is ever recorded twice, out of order or not
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
@@ -18,7 +19,6 @@ from typing import Any, Final, NamedTuple
 from quorumbook.client.history import proposals
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
-from quorumbook.client.history.event_log import pack_frames
 from quorumbook.client.history.moved_months import local_orders
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
@@ -30,9 +30,11 @@ from quorumbook.cluster.services.history.activity import (
     add_orders,
     catch_up_activity,
     mark_activity,
+    read_highest_block,
 )
 from quorumbook.cluster.services.history.batch import Batch
 from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.compression import pack_frames
 from quorumbook.cluster.services.history.daily_sums import add_entries, catch_up, mark_summed
 from quorumbook.cluster.services.history.day_candles import CANDLE_COLUMNS, DayCandles
 from quorumbook.cluster.services.history.event_rows import (
@@ -124,12 +126,19 @@ class HistoryWriter:
         """Whether all balances and positions are in memory: what is not there does not exist."""
         self._highest_account = 0
         """No account with a higher number has a balance or a position in the database."""
-        self._highest_order: int | None = None
-        """No recorded order has a higher ID. It is unknown until a new order has come."""
+        self._highest_order = 0
+        """Of the orders that this writer has decoded."""
         with database.transaction(read_only=True) as transaction:
             self.positions = _read_positions(transaction)
             """How far each feed is, with the events of a write that has only begun."""
             self._books_events = self._load(transaction)
+            self._highest_block = read_highest_block(transaction)
+            self._has_newest_order = not transaction.row(
+                _ANY_ORDER.format(local_orders(transaction))
+            )
+            """Whether no recorded order has a higher ID than `_highest_order`."""
+        self._has_all_depths = self._books_events == self.positions[MARKET_DATA].events
+        """Whether this writer has decoded every change of depth since the last saved depths."""
 
     def _load(self, transaction: Transaction) -> int:
         """Read accounts, markets and resting sales; return at which event depths were saved."""
@@ -218,7 +227,7 @@ class HistoryWriter:
         self, frames: dict[int, bytes], complete: dict[int, int], confirmed_ns: int
     ) -> Batch:
         """Return the statements for new events, once all earlier events are in the database."""
-        batch, before, after = Batch(), self.positions, {}
+        batch, before, after = Batch(self._database), self.positions, {}
         batch.add(partial(_lock, before))
         with self._end_of_decoding:
             for feed in FEEDS:
@@ -263,8 +272,8 @@ class HistoryWriter:
         if rows.candles:
             self._add_candles(batch)
         if rows.orders:
-            batch.add(partial(self._write_orders, rows.orders))
-            add_orders(batch, rows.orders.values())
+            self._add_order_rows(batch, rows.orders)
+            self._highest_block = add_orders(batch, rows.orders.values(), self._highest_block)
         rows.parlays.write(batch)
         if accounting.entries:
             batch.insert("history_entries", ENTRY_COLUMNS, accounting.entries)
@@ -292,21 +301,23 @@ class HistoryWriter:
         ]
         batch.add(partial(self._day_candles.complete, traded=older))
 
-    def _write_orders(self, orders: dict[int, OrderRow], transaction: Transaction) -> None:
+    def _add_order_rows(self, batch: Batch, orders: dict[int, OrderRow]) -> None:
         """Copy the rows of new orders, which need no search for a conflict."""
         highest, newest = self._highest_order, max(orders)
-        old, new = [*orders.values()], []
-        if highest is not None:
-            old = [row for number, row in orders.items() if number <= highest]
-            new = [row for number, row in orders.items() if number > highest]
-            self._highest_order = max(highest, newest)
-        elif not transaction.row(_HAS_ORDER.format(local_orders(transaction)), orders[newest][:2]):
-            self._highest_order = newest  # IDs rise with time, and no index has the highest one.
-        if old:
-            key, changes = ORDER_COLUMNS[:2], _ORDER_CHANGES
-            transaction.upsert("history_orders", ORDER_COLUMNS, old, key=key, changes=changes)
-        if new:
-            transaction.insert("history_orders", ORDER_COLUMNS, new)
+        self._highest_order = max(highest, newest)
+        if not self._has_newest_order:
+            highest = newest
+            batch.add(partial(self._look_for_order, orders[newest][:2]))
+        old = [row for number, row in orders.items() if number <= highest]
+        key, changes = ORDER_COLUMNS[:2], _ORDER_CHANGES
+        batch.upsert("history_orders", ORDER_COLUMNS, old, key=key, changes=changes)
+        new = [row for number, row in orders.items() if number > highest]
+        batch.insert("history_orders", ORDER_COLUMNS, new)
+
+    def _look_for_order(self, key: list[int], transaction: Transaction) -> None:
+        """Learn whether an order is new. IDs rise with time, and no index has the highest one."""
+        if not transaction.row(_HAS_ORDER.format(local_orders(transaction)), key):
+            self._has_newest_order = True
 
     def _add_holdings(self, batch: Batch) -> None:
         accounting = self._accounting
@@ -333,8 +344,10 @@ class HistoryWriter:
         """Save the depth of all markets that have changed since the last time, if it is due."""
         log_index, ordinal, events = position[:3]
         if events - self._books_events >= BOOKS_EVERY:
-            batch.add(lambda transaction: save_books(transaction, log_index, ordinal, events))
-            self._books_events = events
+            known = self._rows.depths if self._has_all_depths else None
+            batch.add(lambda one: save_books(one, log_index, ordinal, events, known))
+            self._books_events, self._has_all_depths = events, True
+            self._rows.depths = defaultdict(dict)
 
     def _forget(self) -> None:
         """Keep memory bounded: drop the older half of what is known."""
@@ -465,8 +478,9 @@ _POSITION_COLUMNS: Final = (
 )
 _BALANCES: Final = f"SELECT {', '.join(_BALANCE_COLUMNS)} FROM history_balances"  # noqa: S608
 _POSITIONS: Final = f"SELECT {', '.join(_POSITION_COLUMNS)} FROM history_positions"  # noqa: S608
+_ANY_ORDER: Final = "SELECT 1 FROM {} LIMIT 1"
 _HAS_ORDER: Final = "SELECT 1 FROM {} WHERE account = ? AND order_id = ?"
-"""It must not ask the servers of moved months, which may be down."""
+"""These must not ask the servers of moved months, which may be down."""
 _CANDLE_CHANGES: Final = {
     "open": "history_candles.open",
     "high": "CASE WHEN excluded.high > history_candles.high THEN excluded.high "

@@ -14,12 +14,13 @@ from typing import Final, NamedTuple
 from quorumbook.client.formats import events as formats
 from quorumbook.client.history.candles import HOUR_NS, MINUTE_NS
 from quorumbook.client.history.database import MAINTENANCE_LIMITS, Transaction, open_database
-from quorumbook.client.history.event_log import WHOLE_ENTRY, pack_frames
+from quorumbook.client.history.event_log import WHOLE_ENTRY
 from quorumbook.client.history.records import EntryType, OrderState
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS
 from quorumbook.cluster.services.history.activity import catch_up_activity
 from quorumbook.cluster.services.history.binding import create_tables
+from quorumbook.cluster.services.history.compression import pack_frames
 from quorumbook.cluster.services.history.daily_sums import catch_up
 from quorumbook.cluster.services.history.partitions import Partitions
 from quorumbook.cluster.services.history.totals import catch_up_totals

@@ -16,7 +16,6 @@ from quorumbook.client.history.database import (
     Transaction,
     open_database,
 )
-from quorumbook.client.history.event_log import pack_frames
 from quorumbook.client.history.queries import History
 from quorumbook.client.history.records import EntryType, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
@@ -28,6 +27,7 @@ from quorumbook.cluster.runtime.catalogue.refunds import refunds_of, refunds_sin
 from quorumbook.cluster.runtime.catalogue.seasons import begin_season
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.services.history.binding import prepare
+from quorumbook.cluster.services.history.compression import pack_frames
 from quorumbook.cluster.services.history.totals import mark_totaled
 from quorumbook.cluster.services.play.moderation.refunding import note_page
 from quorumbook.cluster.services.play.moderation.top_up import read_holdings

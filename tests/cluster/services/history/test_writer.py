@@ -1,14 +1,17 @@
 """The recorded history equals the engine's state."""
 
 from contextlib import closing
+from itertools import batched
 from pathlib import Path
 from random import Random
 
 import pytest
 
 from quorumbook.client.history import History
+from quorumbook.client.history.books import unpack_levels
 from quorumbook.client.history.database import Database, DatabaseError, open_database
 from quorumbook.client.history.event_log import frames_after
+from quorumbook.cluster.services.history import activity
 from quorumbook.cluster.services.history import writer as history_writer
 from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter, OtherRecorderError
 from tests.support.commands import basic as c
@@ -112,6 +115,31 @@ def test_decoding_during_a_write_gives_the_same_tables(
         begun = [writer.begin_write(*part) for part in parts_of(log, 15)]
         begun[-1].result()
         assert contents(database) == expected
+
+
+def test_restarts_change_neither_the_tables_nor_the_saved_depths(
+    address: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A new writer knows neither which orders are new, nor which depths have changed before it."""
+    monkeypatch.setattr(history_writer, "BOOKS_EVERY", 25)
+    monkeypatch.setattr(activity, "ORDERS_A_BLOCK", 8)
+    parts = parts_of(VenueLog(6, 400, ENDING), 10)
+
+    def record(where: str | Path, restarts_after: int) -> tuple[object, list[object]]:
+        with closing(open_database(where)) as database:
+            for some in batched(parts, restarts_after, strict=False):
+                writer = HistoryWriter(database)
+                for part in some:
+                    writer.write(*part)
+            with database.transaction(read_only=True) as transaction:
+                books = transaction.rows("SELECT market, log_index, levels FROM history_books")
+            depths = [(*key, unpack_levels(levels)) for *key, levels in sorted(books)]
+            return contents(database), [*depths]
+
+    expected = record(tmp_path / "never.db", len(parts))
+    assert len(expected[1]) > 10
+    assert record(tmp_path / "always.db", 1) == expected
+    assert record(address, 7) == expected
 
 
 def test_nothing_is_written_after_a_failed_transaction(address: str, tmp_path: Path) -> None:
