@@ -195,6 +195,7 @@ class Upcoming:
             position = self.account.recent_positions[self.market & (RECENT_POSITIONS - 1)]
             if position is not None:
                 prefetch(position.page, 1)
+                prefetch(position.tiny, 1)
                 if self.is_bid:
                     prefetch(position.last_bid, 2)
                 else:
@@ -207,10 +208,11 @@ class Upcoming:
         _fetch_links(self.old_order)
 
     def fetch_snapshot_pages(self) -> None:
-        """Ask for what marks an old order and its position as changed."""
+        """Ask for what marks an old order and its position as changed, and what counts it."""
         order = self.old_order
         if order is not None:
             prefetch(order.position.page, 2)
+            prefetch(order.position.tiny, 1)
             _fetch_lists(order.page)
 
     def fetch_snapshot_lists(self) -> None:
