@@ -2,9 +2,12 @@
 
 `TIGERBEETLE=PATH` names its program. Quorumbook gets the load of `PART=sustained` for `INTERVALS=5`
 intervals between snapshots. TigerBeetle's own benchmark then sends as many transfers among as many
-accounts. Both have default settings. `ROUNDS=2` sets the pairs of new clusters, and `ORDERS` the
-size of the book. `CLIENTS=2` skips the search for the peer's best number of clients.
-`AGAINST=COMMIT` adds that build.
+accounts, or as many as fit on the disk. It gets slower as its tables grow, so the table also has
+its rate for only as long as Quorumbook has run.
+
+Both have default settings. `ROUNDS=2` sets the pairs of new clusters, and `ORDERS` the size of the
+book. `CLIENTS=2` skips the search for the peer's best number of clients. `AGAINST=COMMIT` adds that
+build.
 """
 
 import os
@@ -16,13 +19,14 @@ from statistics import median
 from typing import Final
 
 from tests.benchmarks.builds import Build, chosen_builds
-from tests.benchmarks.figures import Results, by_turns, report, setting
+from tests.benchmarks.figures import Figures, Results, by_turns, report, setting
 from tests.benchmarks.filling import ACCOUNTS
 from tests.benchmarks.large_book import INTERVALS, RATE, SUSTAINED, large_book
 from tests.benchmarks.quiet_disk import await_quiet_disk
 from tests.benchmarks.tigerbeetle import transfer
 
 PEER: Final = "TigerBeetle"
+_IN_EQUAL_TIME: Final = "requests a second, in equal times"
 _CLIENTS: Final = (1, 2, 4)
 _TRIES: Final = 3
 _SHORT_TRANSFERS: Final = 400_000
@@ -34,17 +38,19 @@ def main() -> None:
     if named is None:
         sys.exit("TIGERBEETLE=PATH must name TigerBeetle's program")
     program = Path(named).resolve()
-    clients, sent = setting("CLIENTS", 0) or _best_clients(program), list[int]()
+    clients, newest = setting("CLIENTS", 0) or _best_clients(program), Figures()
 
     def ours(build: Build) -> Results:
         with large_book(build) as book:
             figures = book.sustain(INTERVALS)
-        sent.append(int(figures["requests"]))
-        return {SUSTAINED: figures}
+        newest.update(figures)
+        return {SUSTAINED: {**figures, _IN_EQUAL_TIME: figures[RATE]}}
 
     def theirs() -> Results:
         await_quiet_disk()
-        return {SUSTAINED: transfer(program, sent[-1], ACCOUNTS, clients, INTERVALS)}
+        run = transfer(program, int(newest["requests"]), ACCOUNTS, clients)
+        early = run.rate_within(newest["requests"] / newest[RATE])
+        return {SUSTAINED: {**run.figures(INTERVALS), _IN_EQUAL_TIME: early}}
 
     sides = {build.name: partial(ours, build) for build in chosen_builds()}
     runs = by_turns({**sides, PEER: theirs}, setting("ROUNDS", 2))
@@ -54,7 +60,10 @@ def main() -> None:
 def _best_clients(program: Path) -> int:
     """Return the number of clients whose median rate is the highest in short runs."""
     tries = [
-        {one: transfer(program, _SHORT_TRANSFERS, ACCOUNTS, one)[RATE] for one in _CLIENTS}
+        {
+            one: transfer(program, _SHORT_TRANSFERS, ACCOUNTS, one).figures()[RATE]
+            for one in _CLIENTS
+        }
         for _ in range(_TRIES)
     ]
     rates = {one: round(median(found[one] for found in tries)) for one in _CLIENTS}

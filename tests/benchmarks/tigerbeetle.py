@@ -1,13 +1,15 @@
 """Three replicas of TigerBeetle on this machine, driven by that program's own benchmark."""
 
 import re
+import shutil
 import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import Final
+from tempfile import TemporaryDirectory, gettempdir
+from typing import Final, NamedTuple
 
 from tests.benchmarks.figures import Figures
 from tests.benchmarks.large_book import sustained_figures
@@ -15,15 +17,33 @@ from tests.benchmarks.process_usage import seconds_of
 from tests.support.free_ports import free_ports
 
 _REPLICAS: Final = 3
-_BATCH: Final = re.compile(r"batch \d+: \d+ tx in (\d+) ms")
+_BATCH: Final = re.compile(r"batch \d+: (\d+) tx in (\d+) ms")
+_FREE_BYTES_LEAST: Final = 8 << 30
 
 
-def transfer(
-    program: Path, transfers: int, accounts: int, clients: int, intervals: int = 1
-) -> Figures:
+class Run(NamedTuple):
+    """One run of the benchmark, from when the first batch of transfers was sent."""
+
+    marks: list[tuple[int, float]]
+    """The transfers and the seconds so far, at the start and after each batch."""
+    processor_seconds: float
+
+    def figures(self, intervals: int = 1) -> Figures:
+        """Return the rates, also of equal parts of the run."""
+        batches = len(self.marks) - 1
+        ends = [round(batches * number / intervals) for number in range(intervals + 1)]
+        return sustained_figures([self.marks[end] for end in ends], self.processor_seconds)
+
+    def rate_within(self, seconds: float) -> float:
+        """Return the rate of the run's first seconds."""
+        transfers, took = next((one for one in self.marks if one[1] >= seconds), self.marks[-1])
+        return transfers / took
+
+
+def transfer(program: Path, transfers: int, accounts: int, clients: int) -> Run:
     """Send the largest batches to new replicas, which get slower as their tables grow.
 
-    The figures count from when the first batch of transfers was sent.
+    The run ends early if the replicas would fill the disk.
     """
     with _replicas(program) as (addresses, processes):
         command = [
@@ -31,22 +51,25 @@ def transfer(
             *(f"--account-count={accounts}", f"--transfer-count={transfers}"),
             *("--query-count=0", "--print-batch-timings"),
         ]
+        marks, used, lines, began, is_full = [(0, 0.0)], list[float](), list[str](), 0.0, False
         with subprocess.Popen(
             command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
         ) as load:
-            times, used, lines = list[float](), list[float](), list[str]()
             for line in load.stdout or ():
                 lines.append(line)
                 if batch := _BATCH.search(line):
                     now = time.perf_counter()
-                    times += [now] if times else [now - int(batch[1]) / 1e3, now]
+                    began = began or now - int(batch[2]) / 1e3
+                    marks.append((min(transfers, marks[-1][0] + int(batch[1])), now - began))
                     used.append(sum(map(seconds_of, (*processes, load.pid))))
-    if load.returncode or len(used) <= intervals:
+                    if is_full := shutil.disk_usage(gettempdir()).free < _FREE_BYTES_LEAST:
+                        print(f"the disk has room for {marks[-1][0]:,} transfers", file=sys.stderr)
+                        load.kill()
+                        break
+    if (load.returncode and not is_full) or len(used) < 2:
         raise RuntimeError(f"TigerBeetle's benchmark has failed:\n{''.join(lines[-30:])}")
     # The first sample of the processor time is from after the first batch.
-    seconds = (used[-1] - used[0]) * len(used) / (len(used) - 1)
-    ends = [round(len(used) * number / intervals) for number in range(intervals + 1)]
-    return sustained_figures([(transfers * end / len(used), times[end]) for end in ends], seconds)
+    return Run(marks, (used[-1] - used[0]) * len(used) / (len(used) - 1))
 
 
 @contextmanager
