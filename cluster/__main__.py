@@ -14,6 +14,9 @@ def main() -> None:
     """Run the command line; see `quorumbook.cluster.cli.app.main`."""
     gc.set_threshold(_YOUNG_OBJECTS)
     try:
+        from quorumbook.cluster._compiled import use_compiled_services
+
+        use_compiled_services()
         from quorumbook.cluster.cli.app import main as run
     except KeyboardInterrupt:
         from quorumbook.cluster.runtime.output.failure import FAILED, INTERRUPTED, report_failure

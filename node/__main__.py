@@ -9,7 +9,6 @@ if __name__ == "__main__":
     # structlog would load it for coloured tracebacks, which no node writes.
     sys.modules.setdefault("rich", None)  # type: ignore[arg-type]
 
-if __name__ == "__main__" and os.environ.get("QUORUMBOOK_PURE") != "1":
     from quorumbook.node._compiled import use_compiled_consensus
 
     use_compiled_consensus()  # Before the imports below load its sources.

@@ -5,8 +5,9 @@ the sources. So does a node whose sources have changed since the last build.
 """
 
 import ctypes
+import os
 import sys
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 from hashlib import sha256
 from importlib import import_module
 from importlib.abc import Loader
@@ -41,29 +42,42 @@ COMPILED = (
 
 def library_name(node: Path) -> str:
     """Return the name of the library that belongs to the sources in the folder `node`."""
-    digest = sha256()
     # Constants of the consensus's other modules are compiled in, too.
-    for path in [*sorted(node.glob("consensus/**/*.py")), *(node / one for one in OTHER_FILES)]:
-        digest.update(path.read_bytes())
-    return f"quorumbook_consensus_{digest.hexdigest()[:16]}"
+    sources = [*sorted(node.glob("consensus/**/*.py")), *(node / one for one in OTHER_FILES)]
+    return name_for("consensus", sources)
 
 
 def use_compiled_consensus() -> bool:
     """Load the compiled form from now on; return whether there is one for these sources."""
-    library = f"{library_name(Path(__file__).parent)}__mypyc"
-    if find_spec(library) is None:
+    return use_library(library_name(Path(__file__).parent), COMPILED)
+
+
+def name_for(title: str, sources: Iterable[Path]) -> str:
+    """Return a name for a library that changes with each change of its sources."""
+    digest = sha256(b"".join(path.read_bytes() for path in sources))
+    return f"quorumbook_{title}_{digest.hexdigest()[:16]}"
+
+
+def use_library(name: str, modules: Collection[str]) -> bool:
+    """Load `modules` from a library from now on, and return whether that is possible.
+
+    Compiled modules call each other directly, so none of them may have been loaded as a source.
+    """
+    library = f"{name}__mypyc"
+    is_pure = os.environ.get("QUORUMBOOK_PURE") == "1"
+    if is_pure or not sys.modules.keys().isdisjoint(modules) or find_spec(library) is None:
         return False
-    sys.meta_path.insert(0, CompiledFinder(library))
+    sys.meta_path.insert(0, CompiledFinder(library, modules))
     return True
 
 
 class CompiledFinder(Loader):
     """A meta path finder, and the loader, for the modules in a library."""
 
-    def __init__(self, library: str) -> None:
-        """Load from the extension module `library`, which mypyc has made."""
+    def __init__(self, library: str, modules: Collection[str]) -> None:
+        """Load `modules` from the extension module `library`, which mypyc has made."""
         self._library = library
-        self._modules = set(COMPILED)
+        self._modules = set(modules)
 
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None

@@ -22,6 +22,8 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, Final
 
+from quorumbook.cluster._compiled import use_compiled_services
+
 LATE_IMPORTS: Final[dict[tuple[str, ...], tuple[str, ...]]] = {
     ("settlement", "devchain"): ("quorumbook.contracts.devchain.server", "eth_account.hdaccount"),
     ("settlement", "run"): ("quorumbook.cluster.services.settlement.settler.running",),
@@ -133,6 +135,7 @@ class ForkServer:
 def serve() -> None:
     """Answer the requests on standard input. In each forked process, run its command."""
     gc.disable()  # Imports leave little garbage, and collections would take a tenth of their time.
+    use_compiled_services()
     line_address = _command_line_address()
     with socket.socket(fileno=os.dup(0)) as requests:
         while True:

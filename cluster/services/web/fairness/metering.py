@@ -8,11 +8,11 @@ would be forgotten.
 """
 
 import asyncio
-from collections.abc import Callable, Coroutine, Generator, Hashable
+from collections.abc import Callable, Coroutine, Hashable
 from contextlib import suppress
 from math import inf
 from time import monotonic, monotonic_ns, thread_time
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from quorumbook.client.history.database import DatabaseUnavailableError
 from quorumbook.cluster.services.web.fairness.processor import DEBT_SECONDS_MAX, ProcessorShare
@@ -94,7 +94,7 @@ class Meter:
 
     def run[Result](self, work: Coroutine[Any, Any, Result]) -> Coroutine[Any, Any, Result]:
         """Return a coroutine that does `work`, and charges its processor time."""
-        return _Metered(self, work)
+        return cast("Coroutine[Any, Any, Result]", _Metered(self, work))
 
     async def turn(self, kind: Hashable) -> None:
         """Return when the client may use the processor again. Raises Problem if too much waits."""
@@ -112,12 +112,15 @@ class Meter:
             await self.processor.turn(Meter)
 
 
-class _Metered[Result](Coroutine[Any, Any, Result]):
-    """A coroutine that passes each step on to another one, and measures it."""
+class _Metered:
+    """A coroutine that passes each step on to another one, and measures it.
+
+    It has no base class, because mypyc would then leave its methods slow.
+    """
 
     __slots__ = ("_meter", "_work")
 
-    def __init__(self, meter: Meter, work: Coroutine[Any, Any, Result]) -> None:
+    def __init__(self, meter: Meter, work: Coroutine[Any, Any, Any]) -> None:
         self._meter = meter
         self._work = work
 
@@ -132,7 +135,8 @@ class _Metered[Result](Coroutine[Any, Any, Result]):
             current_step.meter = None
             meter.processor.charge(thread_time() - meter.step_began)
 
-    __next__ = send
+    def __next__(self) -> object:
+        return self.send(None)
 
     def throw(self, *error: Any) -> object:  # noqa: ANN401 - the forms of `generator.throw`
         meter = self._meter
@@ -148,10 +152,10 @@ class _Metered[Result](Coroutine[Any, Any, Result]):
     def close(self) -> None:
         self._work.close()
 
-    def __await__(self) -> Generator[Any, Any, Result]:
+    def __await__(self) -> _Metered:
         return self
 
-    def __iter__(self) -> _Metered[Result]:
+    def __iter__(self) -> _Metered:
         return self
 
 
