@@ -136,11 +136,11 @@ class Following:
             self._news.set()  # These are decoded while the database writes.
         else:
             await self._await_writing()
-        if any(len(frames) >= WRITE_BYTES for frames in new.values()):
-            return  # A pause could not make the next transaction any larger.
         is_busy = events > BUSY_EVENTS * (began - self._last_turn)
         pause, self._last_turn = BUSY_PAUSE_SECONDS if is_busy else PAUSE_SECONDS, began
-        await asyncio.sleep(max(0.0, pause - (time.monotonic() - began)))
+        # After a full transaction, a pause could not make the next one any larger.
+        if all(len(frames) < WRITE_BYTES for frames in new.values()):
+            await asyncio.sleep(max(0.0, pause - (time.monotonic() - began)))
 
     def _newest(self) -> int:
         """Return the log index of the last event that has come."""

@@ -133,10 +133,8 @@ class HistoryWriter:
             """How far each feed is, with the events of a write that has only begun."""
             self._books_events = self._load(transaction)
             self._highest_block = read_highest_block(transaction)
-            self._has_newest_order = not transaction.row(
-                _ANY_ORDER.format(local_orders(transaction))
-            )
-            """Whether no recorded order has a higher ID than `_highest_order`."""
+        self._has_newest_order = not self.positions[EXECUTIONS].events
+        """Whether no recorded order has a higher ID than `_highest_order`."""
         self._has_all_depths = self._books_events == self.positions[MARKET_DATA].events
         """Whether this writer has decoded every change of depth since the last saved depths."""
 
@@ -478,9 +476,8 @@ _POSITION_COLUMNS: Final = (
 )
 _BALANCES: Final = f"SELECT {', '.join(_BALANCE_COLUMNS)} FROM history_balances"  # noqa: S608
 _POSITIONS: Final = f"SELECT {', '.join(_POSITION_COLUMNS)} FROM history_positions"  # noqa: S608
-_ANY_ORDER: Final = "SELECT 1 FROM {} LIMIT 1"
 _HAS_ORDER: Final = "SELECT 1 FROM {} WHERE account = ? AND order_id = ?"
-"""These must not ask the servers of moved months, which may be down."""
+"""It must not ask the servers of moved months, which may be down."""
 _CANDLE_CHANGES: Final = {
     "open": "history_candles.open",
     "high": "CASE WHEN excluded.high > history_candles.high THEN excluded.high "
