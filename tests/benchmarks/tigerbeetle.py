@@ -31,6 +31,7 @@ class Run(NamedTuple):
     def figures(self, intervals: int = 1) -> Figures:
         """Return the rates, also of equal parts of the run."""
         batches = len(self.marks) - 1
+        intervals = min(intervals, batches)
         ends = [round(batches * number / intervals) for number in range(intervals + 1)]
         return sustained_figures([self.marks[end] for end in ends], self.processor_seconds)
 
@@ -45,6 +46,8 @@ def transfer(program: Path, transfers: int, accounts: int, clients: int) -> Run:
 
     The run ends early if the replicas would fill the disk.
     """
+    if shutil.disk_usage(gettempdir()).free < 2 * _FREE_BYTES_LEAST:
+        sys.exit(f"TigerBeetle needs {2 * _FREE_BYTES_LEAST >> 30} GiB of free disk, or more")
     with _replicas(program) as (addresses, processes):
         command = [
             *(str(program), "benchmark", f"--addresses={addresses}", f"--clients={clients}"),

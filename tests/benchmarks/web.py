@@ -5,18 +5,21 @@ the Python `WebClient` sends batches and plain calls. Each load has the processo
 in every program, until the history has it. Only the rate limits are raised. Where etcd is
 installed, the lean client also puts keys into three etcd nodes, without a proxy, TLS or a login.
 
-`ORDERS=3200` sets the size of a load, and `ROUNDS=3` their number. `AGAINST=COMMIT` interleaves
-that build's web process, recorder and client.
+`ORDERS=3200` sets the size of a load, and `ROUNDS=3` their number. `LOADS=PATTERN` chooses some by
+name. `AGAINST=COMMIT` adds that build's web process and client. Both web processes keep running,
+so the two builds get each load within seconds of each other.
 """
 
 import asyncio
 import os
+import re
 import shutil
 import time
 from base64 import b64encode
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager
+from dataclasses import replace
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -29,7 +32,7 @@ import uvloop
 from tests.benchmarks import web_callers
 from tests.benchmarks.builds import Build, chosen_builds
 from tests.benchmarks.etcd import Etcd, running_etcd
-from tests.benchmarks.figures import Figures, Results, by_turns, report, setting
+from tests.benchmarks.figures import Figures, Results, Runs, by_turns, report, setting
 from tests.benchmarks.final.connections import running_proxy
 from tests.benchmarks.final.night import open_event
 from tests.benchmarks.process_usage import seconds_of, seconds_with_children
@@ -47,6 +50,7 @@ LONE_ORDERS: Final = ORDERS // 16
 CONNECTIONS: Final = 32
 MANY: Final = "REST orders, 32 at a time"
 LONE: Final = "REST orders, one after another"
+BETS: Final = "bets from pages, 32 at a time"
 _DIFFERENCES: Final = Differences(
     limits={"rate_refill": 1_000_000, "rate_burst": 10**8, "open_orders_per_account": 250_000},
     rates={"reads": 1e6, "writes": 1e6},
@@ -57,50 +61,49 @@ Send = Callable[[Connection], Awaitable[None]]
 
 
 class Stage:
-    """An exchange behind its proxy, with a bot and with a logged-in user for each connection."""
+    """A build's web process behind a proxy, with a bot and a logged-in user for each connection."""
 
-    def __init__(self, exchange: ReferenceExchange, ending: ExitStack) -> None:
-        self._exchange = exchange
+    def __init__(
+        self, exchange: ReferenceExchange, number: int, build: Build, ending: ExitStack
+    ) -> None:
+        self._exchange, self._number = exchange, number
+        exchange.restart(["web"], build.python, only=number)
         self._traffic = uvloop.run(open_event(exchange, 2))
         wallets = [Wallet(os.urandom(32)) for _ in range(CONNECTIONS + 1)]
         exchange.deposit([one.address for one in wallets], 10**13)
         *self._pages, owner = map(self._log_in, wallets)
         self._bot = new_program(owner)
-        self._proxy = ending.enter_context(running_proxy(exchange.folder, exchange.web_ports[0]))
+        (folder := exchange.folder / f"proxy-{number}").mkdir()
+        self._proxy = ending.enter_context(running_proxy(folder, exchange.web_ports[number - 1]))
+        url, market = f"https://localhost:{self._proxy.port}", self._traffic.markets[1]
+        trust = {"SSL_CERT_FILE": str(folder / PROXY_AUTHORITY)}
+        self._callers = ending.enter_context(build.script(_CALLERS, url, market, **trust))
 
     def _log_in(self, wallet: Wallet) -> Browser:
-        user = Browser(self._exchange.url)
+        user = Browser(self._exchange.urls[self._number - 1])
         user.log_in(wallet)
         assert approve(user, wallet, budget="10000000").status == 200
         return user
 
-    def measure(self, build: Build) -> Results:
-        """Run each load once with a build's programs."""
-        self._exchange.restart(["web", "recorder"], build.python)
-        set_priorities(self._exchange)
-        found, bots = Results(), [self._bot] * CONNECTIONS
-        for name, users, orders, send in (
-            ("", bots, ORDERS // 4, self._order),  # It warms the new processes up.
-            (MANY, bots, ORDERS, self._order),
-            (LONE, bots[:1], LONE_ORDERS, self._order),
-            ("", self._pages, CONNECTIONS, self._bet),
-            ("bets from pages, 32 at a time", self._pages, ORDERS // 2, self._bet),
-        ):
+    def measure(self, name: str) -> Results:
+        """Run one load once."""
+        if name == BETS:
             self._offer()
-            connect = partial(Connection.open, self._proxy.port, trust=self._proxy.trust)
-            with self._counting() as figures:
-                figures.update(uvloop.run(_load(connect, users, orders, send)))
-            found[name] = figures
-        del found[""]
-        url, key = f"https://localhost:{self._proxy.port}", ":".join(self._bot.key or ())
-        trust = {"SSL_CERT_FILE": str(self._exchange.folder / PROXY_AUTHORITY)}
-        with build.script(_CALLERS, url, self._traffic.markets[1], **trust) as one:
-            for name, load in web_callers.LOADS.items():
-                with self._counting() as figures:
-                    orders = LONE_ORDERS if load is web_callers.lone else ORDERS // 2
-                    figures.update(one.ask(name, orders, key))
-                found[name] = figures
-        return found
+        with self._counting() as figures:
+            figures.update(self._run(name))
+        return {name: figures}
+
+    def _run(self, name: str) -> Figures:
+        if name in web_callers.LOADS:
+            orders = LONE_ORDERS if web_callers.LOADS[name] is web_callers.lone else ORDERS // 2
+            return Figures(self._callers.ask(name, orders, ":".join(self._bot.key or ())))
+        users, orders, send = {
+            MANY: ([self._bot] * CONNECTIONS, ORDERS, self._order),
+            LONE: ([self._bot], LONE_ORDERS, self._order),
+            BETS: (self._pages, ORDERS // 2, self._bet),
+        }[name]
+        connect = partial(Connection.open, self._proxy.port, trust=self._proxy.trust)
+        return uvloop.run(_load(connect, users, orders, send))
 
     def _offer(self) -> None:
         """Rest an order that fills all bets of a load."""
@@ -140,7 +143,8 @@ class Stage:
         names = {"web": "the web process", "node": "the nodes"}
         names |= dict.fromkeys(("recorder", "postgresql"), "recorder and PostgreSQL")
         found = Counter[str]()
-        for program, processes in self._exchange.process_ids().items():
+        own = {"web": [self._exchange.process("web", self._number).pid]}
+        for program, processes in (self._exchange.process_ids() | own).items():
             seconds = sum(map(seconds_with_children, processes))
             found.update({names.get(program, "other programs"): seconds})
         found.update({"the proxy": seconds_of(self._proxy.process)})
@@ -182,13 +186,15 @@ async def _put(link: Connection) -> None:
     assert answer.status == 200, answer
 
 
-def _measure_etcd(etcd: Etcd) -> Results:
-    found, connect = Results(), partial(Connection.open, etcd.leader_port())
-    for name, connections, orders in ((MANY, CONNECTIONS, ORDERS), (LONE, 1, LONE_ORDERS)):
-        before = sum(map(seconds_of, etcd.processes))
-        found[name] = uvloop.run(_load(connect, [Browser("")] * connections, orders, _put))
-        _for_each_order(found[name], {"the nodes": sum(map(seconds_of, etcd.processes)) - before})
-    return found
+def _measure_etcd(etcd: Etcd, name: str) -> Results:
+    if name not in {MANY, LONE}:
+        return {}
+    connections, orders = (CONNECTIONS, ORDERS) if name == MANY else (1, LONE_ORDERS)
+    connect = partial(Connection.open, etcd.leader_port())
+    before = sum(map(seconds_of, etcd.processes))
+    figures = uvloop.run(_load(connect, [Browser("")] * connections, orders, _put))
+    _for_each_order(figures, {"the nodes": sum(map(seconds_of, etcd.processes)) - before})
+    return {name: figures}
 
 
 def main() -> None:
@@ -196,11 +202,21 @@ def main() -> None:
     builds = chosen_builds()
     with ExitStack() as ending:
         folder = Path(ending.enter_context(TemporaryDirectory(prefix="quorumbook-bench-")))
-        exchange = ending.enter_context(reference_exchange(folder, _DIFFERENCES))
+        differences = replace(_DIFFERENCES, web_processes=len(builds))
+        exchange = ending.enter_context(reference_exchange(folder, differences))
         exchange.restart(["node"])  # Forks share memory, and lack a node's huge pages.
-        stage = Stage(exchange, ending)
-        sides = {build.name: partial(stage.measure, build) for build in builds}
+        sides: dict[str, Callable[[str], Results]] = {
+            build.name: Stage(exchange, number, build, ending).measure
+            for number, build in enumerate(builds, 1)
+        }
+        set_priorities(exchange)
         if shutil.which("etcd"):
             peer = partial(_measure_etcd, ending.enter_context(running_etcd()))
             sides = {"etcd": peer, **sides}
-        report(by_turns(sides, setting("ROUNDS", 3)))
+        runs: Runs = {name: [] for name in sides}
+        names = (MANY, LONE, BETS, *web_callers.LOADS)
+        for load in filter(re.compile(os.environ.get("LOADS", "")).search, names):
+            turns = {name: partial(measure, load) for name, measure in sides.items()}
+            for name, some in by_turns(turns, 1 + setting("ROUNDS", 3)).items():
+                runs[name] += some[1:]  # The first round warms the processes up.
+        report(runs)

@@ -229,10 +229,15 @@ class ReferenceExchange:
             found.setdefault(name, []).append(machine.processes[unit].pid)
         return found
 
-    def restart(self, programs: Collection[str], python: str | Path | None = None) -> None:
-        """Kill all processes of some programs, start them again, and wait until all are ready."""
-        for name, _, machine, unit in list(self._units()):
-            if name in programs:
+    def restart(
+        self, programs: Collection[str], python: str | Path | None = None, *, only: int = 0
+    ) -> None:
+        """Kill the processes of some programs, start them again, and wait until all are ready.
+
+        `only` is the number of one process.
+        """
+        for name, number, machine, unit in list(self._units()):
+            if name in programs and only in {0, number}:
                 machine.processes.pop(unit).kill()
                 machine.python, machine.forks = str(python or self._python), None
                 machine.start([unit])
