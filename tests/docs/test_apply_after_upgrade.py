@@ -6,6 +6,7 @@ from typing import Final
 
 import pytest
 
+from tests.released import comparison
 from tests.support.monitoring.alert_stack import Notice
 from tests.support.namespaces.guide import WAIT_SECONDS
 from tests.support.namespaces.hosts import (
@@ -125,7 +126,7 @@ def test_upgraded_exchange_applies_only_newer_files_that_a_quorum_has_signed(
         renew_certificates(world)
         check_hidden_keys(world)
 
-        assert world.accounts() == accounts
+        assert not [*comparison.state(accounts, world.accounts())]  # It may show more fields.
         withdraw(world)
         wait_until(
             lambda: Notice("heartbeat", "Watchdog", "firing") in world.notices,

@@ -84,7 +84,7 @@ def _periods(cluster: Cluster, seen: dict[int, Any]) -> list[tuple[int, str | No
     return sorted(periods, key=lambda one: one[0])
 
 
-def await_quotes(cluster: Cluster, market: int = QUOTED) -> None:
-    """Wait until a market has an offer."""
-    nobody, path = Caller(web_address(cluster.data)), f"/v1/markets/{market}"
-    until(f"market {market} has an offer", lambda: nobody.send("GET", path).body.get("ask"))
+def await_quotes(cluster: Cluster, market: int = QUOTED, member: Caller | None = None) -> None:
+    """Wait until a market has an offer. With invitations, only a `member` can see that."""
+    caller, path = member or Caller(web_address(cluster.data)), f"/v1/markets/{market}"
+    until(f"market {market} has an offer", lambda: caller.send("GET", path).body.get("ask"))

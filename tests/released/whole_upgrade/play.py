@@ -163,9 +163,9 @@ class _Community:
 
     def _ask(self, cluster: Cluster) -> None:
         """A founder of the old version must keep that role without a new link."""
-        _ask(_log_in_loser(cluster), "Will it rain on Friday?")
-        markets.await_quotes(cluster, _FIRST_QUESTION)
-        markets.await_quotes(cluster, _FIRST_QUESTION + 1)
+        _ask(founder := _log_in_loser(cluster), "Will it rain on Friday?")
+        markets.await_quotes(cluster, _FIRST_QUESTION, founder)
+        markets.await_quotes(cluster, _FIRST_QUESTION + 1, founder)
 
     def _finish_match(self) -> None:
         self._match.starts, self._match.is_finished = int(time.time()), True
