@@ -13,7 +13,7 @@ FILES = (
     *("services/web/retries/answers.py", "services/web/retries/recent_orders.py"),
     *("services/web/http/headers.py", "services/web/serving/request_input.py"),
 )
-"""The Makefile reads these names. Coroutines gain nothing, so the routes are interpreted."""
+"""The Makefile reads these names. Compiling the routes as well would gain no more."""
 COMPILED = tuple(f"quorumbook.cluster.{one.removesuffix('.py').replace('/', '.')}" for one in FILES)
 
 
