@@ -16,7 +16,7 @@ ENTRY_HEADER_SIZE: Final = 24
 
 RULES_VERSION: Final = 1
 """The first rules, those of version 0.1.0. A genesis without a version begins with them."""
-NEWEST_RULES: Final = 9
+NEWEST_RULES: Final = 10
 """The newest rules that this program knows. It knows all before them, too."""
 ONLY_DELAYS: Final = 1
 """Since rules 7, a RESUME with these flags restarts taker delays, and does not pause the venue."""

@@ -141,3 +141,7 @@ ELIMINATIONS: Final = 9
 """An outcome can lose while the others trade, and conversions and merges go on among those."""
 FILLS_NAME_THE_LIMIT: Final = 9
 """ORDER_FILLED has the order's limit, which no other event has if the order fills at once."""
+
+# Rules 10
+SIGNED_RESULTS_HALT: Final = 10
+"""A market whose result is signed or proposed does not trade, whoever or whatever would open it."""
