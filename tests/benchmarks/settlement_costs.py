@@ -16,6 +16,8 @@ GAS_GWEI: Final = 0.02
 """The least that Arbitrum One charges."""
 BYTE_GWEI: Final = 0.5
 """Assumed for a byte on Ethereum. Bytes are counted before Arbitrum compresses them."""
+TIPS_GWEI: Final = (0.01, 1)
+"""The first raised tip of a settler, and its highest."""
 _SECONDS: Final = {1: 600, 30: 600, 5_000: 1_800}
 """How long each rate is measured, in log time."""
 _DAY_S: Final = 86_400
@@ -32,7 +34,8 @@ def _row(rate: int) -> list[str]:
     gas = dollars_a_day(figures.gas_a_second * GAS_GWEI)
     data = dollars_a_day(figures.bytes_a_fill * rate * BYTE_GWEI)
     used = [f"{rate:,}", f"{figures.gas_a_fill:,.0f}", f"{figures.bytes_a_fill:.1f}"]
-    return used + [f"{one:,.0f}" for one in (gas, data, gas + data)]
+    tipped = [gas + data + dollars_a_day(figures.gas_a_second * tip) for tip in TIPS_GWEI]
+    return used + [f"{one:,.0f}" for one in (gas, data, gas + data, *tipped)]
 
 
 def main() -> None:
@@ -40,6 +43,14 @@ def main() -> None:
     quiet_logs.silence()
     print_table(
         f"Dollars a day at {ETH_DOLLARS:,} an ETH, {GAS_GWEI} gwei a gas, {BYTE_GWEI} gwei a byte",
-        ("fills a second", "gas a fill", "bytes a fill", "for gas", "for data", "together"),
+        (
+            "fills a second",
+            "gas a fill",
+            "bytes a fill",
+            "for gas",
+            "for data",
+            "together",
+            *(f"with a tip of {tip}" for tip in TIPS_GWEI),
+        ),
         [_row(int(rate)) for rate in sys.argv[1:] or _SECONDS],
     )

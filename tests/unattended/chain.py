@@ -61,7 +61,7 @@ class Chain:
 def running_chain() -> Iterator[Chain]:
     """Run anvil on the loopback address of the run's network. Blocks are final after 10 s."""
     words = [*anvil.command(CHAIN_PORT, _BLOCK_MS, safe=2), "--mixed-mining"]
-    words += ["--disable-min-priority-fee"]  # Arbitrum has no tips.
+    words += ["--disable-min-priority-fee"]  # Arbitrum needs no tip while blocks have room.
     with subprocess.Popen([*words, "--prune-history", "10000"]) as process:
         try:
             yield Chain()

@@ -16,11 +16,14 @@ from quorumbook.cluster.runtime.chain.sender import (
     Transaction,
     UnknownOutcomeError,
 )
+from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS, USUAL_TIPS
 from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from quorumbook.contracts.json_rpc import NodeError
 
 RECEIPT_SECONDS: Final = 120
+URGENT_SECONDS: Final = 1_200
+"""A guardian must not have to repeat a command while a thief's withdrawals become due."""
 UNCONFIRMED_SECONDS: Final = 10
 """The wait for a transaction whose nonce is used, or that its account cannot pay for."""
 _PAUSE_SECONDS: Final = 0.5
@@ -30,20 +33,27 @@ _used_nonces: Final = WeakKeyDictionary[Web3, dict[str, int]]()
 
 
 def execute(
-    web3: Web3, sender: LocalAccount, transactions: Sequence[Transaction], *, may_fail: bool = False
+    web3: Web3,
+    sender: LocalAccount,
+    transactions: Sequence[Transaction],
+    *,
+    may_fail: bool = False,
+    is_urgent: bool = False,
 ) -> list[Receipt]:
     """Send transactions in order, and return their receipts, with `may_fail` also of failed ones.
 
+    Urgent ones offer the guardian's tips, and are sent for longer.
     Raises DeploymentRefusedError, RefusedError, ChainError, NodeError.
     """
     # A person's key may have pending transactions of other programs.
-    own, chain_id = Sender(sender, replaces=False), web3.eth.chain_id
+    own = Sender(sender, replaces=False, tips=URGENT_TIPS if is_urgent else USUAL_TIPS)
+    chain_id, seconds = web3.eth.chain_id, URGENT_SECONDS if is_urgent else RECEIPT_SECONDS
     used = _used_nonces.setdefault(web3, {})
     own.used_nonces = used.get(own.address, 0)
     receipts: list[Receipt] = []
     try:
         while left := transactions[len(receipts) :]:
-            receipts += _send_some(web3, own, chain_id, left[:IN_FLIGHT_MAX])
+            receipts += _send_some(web3, own, chain_id, left[:IN_FLIGHT_MAX], seconds)
             used[own.address] = own.used_nonces
             for one, receipt in zip(transactions, receipts, strict=False):
                 if not receipt.succeeded and not may_fail:
@@ -72,18 +82,19 @@ def execute(
 
 
 def _send_some(
-    web3: Web3, sender: Sender, chain_id: int, transactions: Sequence[Transaction]
+    web3: Web3, sender: Sender, chain_id: int, transactions: Sequence[Transaction], seconds: float
 ) -> list[Receipt]:
     """Send the first transactions, and return their receipts. Raises UnknownOutcomeError."""
     try:
         sent = run(sender.send(chain_id, transactions), web3)
     except UnknownOutcomeError as error:
-        seconds = UNCONFIRMED_SECONDS if _LASTING.search(str(error)) else RECEIPT_SECONDS
+        if _LASTING.search(str(error)):
+            seconds = min(seconds, UNCONFIRMED_SECONDS)
         try:  # A provider may have passed them on, and lost only its answer.
-            return _await_all(web3, sender, sender.pending, min(seconds, RECEIPT_SECONDS))
+            return _await_all(web3, sender, sender.pending, seconds)
         except UnknownOutcomeError:
             raise error from None
-    return _await_all(web3, sender, sent, RECEIPT_SECONDS)
+    return _await_all(web3, sender, sent, seconds)
 
 
 def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float) -> list[Receipt]:

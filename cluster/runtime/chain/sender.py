@@ -4,7 +4,7 @@ Nonces come from the newest block each time, so a restart, a reorganisation or a
 leaves no gap. A transaction never moves to another nonce here, because then it could run twice.
 
 A node's answer is no promise: Arbitrum's sequencer drops queued transactions without an error. So
-a transaction is sent again for as long as a caller waits for its receipt.
+a transaction is sent again for as long as a caller waits for its receipt, with a rising tip.
 """
 
 import time
@@ -23,11 +23,22 @@ from quorumbook.cluster.runtime.chain.sending.gas_offers import (
     Reserve,
     Terms,
     affordable,
+    demanded,
     outbidding,
     repriced,
+    spare_for_gas,
+)
+from quorumbook.cluster.runtime.chain.sending.gas_price import (
+    USUAL_TIPS,
+    GasPrice,
+    Tips,
+    default_fee_max,
+    highest_tip_on_demand,
+    usual_offer,
 )
 from quorumbook.cluster.runtime.chain.sending.transactions import (
     Receipt,
+    Signed,
     Transaction,
     call_of,
     gas_limits,
@@ -43,7 +54,6 @@ from quorumbook.cluster.runtime.chain.steps import (
     result_of,
 )
 from quorumbook.cluster.runtime.chain.vault_chain import GasTooExpensiveError, RefusedError
-from quorumbook.contracts.gas_price import GasPrice, highest_tip, usual_offer
 from quorumbook.contracts.json_rpc import NodeError
 
 __all__ = [
@@ -54,6 +64,7 @@ __all__ = [
     "Receipt",
     "Reserve",
     "Sender",
+    "Signed",
     "Transaction",
     "UnknownOutcomeError",
     "with_spare",
@@ -69,6 +80,8 @@ _PAUSE_MAX_S: Final = 1.0
 RESEND_S: Final = 2.0
 """A transaction without a receipt is first sent again after this time, which then doubles."""
 _RESEND_MAX_S: Final = 8.0
+_TIPS_IN_FEE_MAX: Final = 100
+"""An operator who raises the limit on fees raises that on tips, too."""
 
 
 class UnknownOutcomeError(NodeError):
@@ -89,7 +102,12 @@ class Sender:
     """One account that pays for gas. Its methods are work for `steps.run` or `steps.run_async`."""
 
     def __init__(
-        self, account: LocalAccount, fee_max: int | None = None, *, replaces: bool = True
+        self,
+        account: LocalAccount,
+        fee_max: int | None = None,
+        *,
+        replaces: bool = True,
+        tips: Tips = USUAL_TIPS,
     ) -> None:
         """Offer at most `fee_max` wei for a unit of gas, including its share of the fee for data.
 
@@ -99,13 +117,15 @@ class Sender:
         self._account: Final = account
         self._fee_max: Final = fee_max
         self._replaces: Final = replaces
+        self._tips: Final = tips
         self.data_price = 0
         """What the fee for data added to each unit of gas at the last attempt, in wei."""
         self.used_nonces = 0
         """According to the receipts since the last call of `send`."""
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
-        self._terms = Terms(self.address, 0, 0, 0, len)
+        self._terms = Terms(self.address, 0, 0, 0, 0, len)
+        self._next_nonce = 0
         self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
@@ -139,6 +159,35 @@ class Sender:
         They replace this sender's pending transactions. Each is estimated without the others.
         Raises RefusedError, ChainError and NodeError; `receipts` then finds what was sent.
         """
+        usual = yield from self._first_attempts(chain_id, transactions, reserve)
+        earlier = {nonce: one.attempt for nonce, one in self._in_flight.items()}
+        attempts = outbidding(usual, earlier, self._terms)
+        sent = yield from self._send_together(attempts)
+        for attempt in attempts:
+            if attempt.nonce not in sent:
+                sent[attempt.nonce] = yield from self._send_alone(attempt, self._terms)
+        return dict(sorted(sent.items()))
+
+    def sign(self, chain_id: int, transactions: Sequence[Transaction]) -> Steps[list[Signed]]:
+        """Return transactions for somebody else to post. Raises as `send` does.
+
+        Nobody can raise their offer later, so it allows for as high a base fee as the limits do.
+        """
+        attempts = yield from self._first_attempts(chain_id, transactions, len)
+        terms = self._terms
+        if len(affordable(attempts, terms)) < len(attempts):
+            cost = sum(one.cost + one.transaction.value for one in attempts)
+            raise InsufficientGasFundsError(self.address, terms.balance, cost)
+        spare, signed = spare_for_gas(attempts, terms.balance), []
+        for one in attempts:
+            offer = one.offer._replace(fee=min(one.offer.fee + spare, terms.fee_max))
+            signed.append(self._signed(one._replace(offer=offer)))
+        return signed
+
+    def _first_attempts(
+        self, chain_id: int, transactions: Sequence[Transaction], reserve: Reserve
+    ) -> Steps[list[Attempt]]:
+        """Read the chain, set the limits, and return what to offer if nothing is in flight."""
         self._chain_id = chain_id
         # The nonce is read before the estimates. If an earlier copy of a call is executed after
         # them, the node refuses the nonce, and no second copy is paid for.
@@ -153,22 +202,21 @@ class Sender:
         gas = yield from gas_limits(self.address, transactions)
         base_fee = int(result_of(block)["baseFeePerGas"], 16)
         limit = yield from self._limit(transactions, sum(least for _, least in gas), base_fee)
-        usual, fee_max = usual_offer(base_fee, number_of(tip), limit)
-        terms = self._terms = Terms(
-            self.address, number_of(balance), fee_max, highest_tip(number_of(tip)), reserve
-        )
-        self._resend_s = RESEND_S
-        earlier = {nonce: one.attempt for nonce, one in self._in_flight.items()}
+        agreed, ether = number_of(tip), number_of(balance)
+        fee_max = default_fee_max(base_fee, agreed, self._tips) if limit is None else limit
+        usual = usual_offer(base_fee, agreed, fee_max)
         attempts = [
-            outbidding(Attempt(nonce, one, *limits, usual), earlier.get(nonce), terms)
+            Attempt(nonce, one, *limits, usual)
             for nonce, (one, limits) in enumerate(zip(transactions, gas, strict=True), first)
         ]
-        attempts = affordable(attempts, terms)
-        sent = yield from self._send_together(attempts)
-        for attempt in attempts:
-            if attempt.nonce not in sent:
-                sent[attempt.nonce] = yield from self._send_alone(attempt, terms)
-        return dict(sorted(sent.items()))
+        on_demand = highest_tip_on_demand(agreed)
+        allowed = max(self._tips.most, on_demand, (self._fee_max or 0) // _TIPS_IN_FEE_MAX)
+        payable = usual.tip + spare_for_gas(attempts, ether)
+        tip_max = max(usual.tip, min(allowed, payable, fee_max - base_fee))
+        self._terms = Terms(self.address, ether, fee_max, tip_max, on_demand, reserve)
+        self._resend_s, self._next_nonce = RESEND_S, first
+        offer = usual.with_tip(max(usual.tip, min(self._tips.first, tip_max)))
+        return [one._replace(offer=offer) for one in attempts]
 
     def _after_lag(self, count: int) -> Steps[int]:
         """Ask again for a nonce that a receipt shows as used. If it stays, its block is gone."""
@@ -234,14 +282,16 @@ class Sender:
                 ("eth_getBlockByNumber", ["latest", False]),
             ]
             first, base_fee = number_of(count), int(result_of(block)["baseFeePerGas"], 16)
+        # If a block has taken one meanwhile, the others may only have come out of order.
+        bids, self._next_nonce = first <= self._next_nonce, max(first, self._next_nonce)
         # A call that would now revert is not sent: somebody else may have made it meanwhile.
         with suppress(NodeError, RefusedError):
             for nonce in sorted(one for one in self._in_flight.keys() & nonces if one >= first):
-                attempt = self._in_flight[nonce].attempt
-                limits = attempt.gas, attempt.least_gas
+                last = now = self._in_flight[nonce].attempt
                 with suppress(NodeError):
-                    (limits,) = yield from gas_limits(self.address, [attempt.transaction])
-                yield [self._sign(repriced(attempt, self._terms, base_fee, *limits))[1]]
+                    ((gas, least_gas),) = yield from gas_limits(self.address, [last.transaction])
+                    now = last._replace(gas=gas, least_gas=least_gas)
+                yield [self._sign(repriced(last, now, self._terms, base_fee, bids=bids))[1]]
 
     def _new_receipts(self, known: set[int]) -> Steps[list[Receipt]]:
         (count,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
@@ -308,8 +358,7 @@ class Sender:
                 if receipt.get("result"):
                     return name
             if node_errors.is_too_cheap(answer) and self._replaces:
-                attempt = attempt._replace(offer=attempt.offer.raised())
-                affordable([attempt], terms)
+                attempt = demanded(attempt, terms)
                 continue
             try:
                 explain_answer(answer)
@@ -328,6 +377,14 @@ class Sender:
 
     def _sign(self, attempt: Attempt) -> tuple[str, Call]:
         """Return a transaction's hash and the call that sends it. It is in flight from now on."""
+        nonce, name, raw = self._signed(attempt)
+        last = self._in_flight.get(nonce)
+        others = [one for one in last.hashes if one != name] if last else []
+        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:])
+        self._signed_at = time.monotonic()
+        return name, ("eth_sendRawTransaction", ["0x" + raw.hex()])
+
+    def _signed(self, attempt: Attempt) -> Signed:
         nonce, transaction, gas, _, offer = attempt
         signed = self._account.sign_transaction(
             {
@@ -339,14 +396,10 @@ class Sender:
                 "data": transaction.data,
                 "gas": gas,
                 "maxFeePerGas": offer.fee,
-                "maxPriorityFeePerGas": min(offer.tip, self._terms.tip_max),
+                "maxPriorityFeePerGas": offer.tip,
             }
         )
-        name, last = signed.hash.to_0x_hex(), self._in_flight.get(nonce)
-        others = [one for one in last.hashes if one != name] if last else []
-        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:])
-        self._signed_at = time.monotonic()
-        return name, ("eth_sendRawTransaction", [signed.raw_transaction.to_0x_hex()])
+        return Signed(nonce, signed.hash.to_0x_hex(), bytes(signed.raw_transaction))
 
 
 def _ask_twice(call: Call, transaction: str) -> Steps[Answer]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from eth_utils.address import to_checksum_address
@@ -10,7 +11,14 @@ from quorumbook.client.commands.depositing import Call, deposit_calls
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.runtime.chain.executing import execute
 from quorumbook.cluster.runtime.chain.node_errors import TooLargeError
-from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX, Receipt, Sender, Transaction
+from quorumbook.cluster.runtime.chain.sender import (
+    IN_FLIGHT_MAX,
+    Receipt,
+    Sender,
+    Signed,
+    Transaction,
+)
+from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS
 from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 from quorumbook.cluster.runtime.chain.vault_interface import Interface
@@ -29,10 +37,13 @@ _DEVELOPMENT_GIFT: Final = 10**18
 class VaultWallet(VaultReader):
     """One account of the chain, which signs and pays, and one vault."""
 
-    def __init__(self, found: VaultReader, account: LocalAccount) -> None:
-        """Use the connection to a vault that is being looked at."""
+    def __init__(
+        self, found: VaultReader, account: LocalAccount, *, is_urgent: bool = False
+    ) -> None:
+        """Use the connection to a vault that is being looked at. The guardian `is_urgent`."""
         super().__init__(found.url, found.web3, found.vault)
         self._account: Final = account
+        self._execute_all: Final = partial(execute, self.web3, account, is_urgent=is_urgent)
 
     @property
     def address(self) -> bytes:
@@ -62,7 +73,7 @@ class VaultWallet(VaultReader):
 
     def _execute(self, transactions: Sequence[Transaction]) -> list[Receipt | RefusedError]:
         try:
-            return [*execute(self.web3, self._account, transactions, may_fail=True)]
+            return [*self._execute_all(transactions, may_fail=True)]
         except RefusedError as error:  # The vault has changed since the trial.
             if len(transactions) == 1:
                 return [error]
@@ -100,9 +111,14 @@ class VaultWallet(VaultReader):
                 trying = Sender(self._account).try_calls([Transaction(to, call.data, gas)])
                 if isinstance(outcome := run(trying, self.web3)[0], RefusedError):
                     raise outcome
-            send(self.web3, self._account, to, [call.data], gas)
+            self._execute_all([Transaction(to, call.data, gas)])
         except TooLargeError as error:
             raise RefusedError("it needs more gas than it may have") from error
+
+    def sign(self, calls: Sequence[Call]) -> list[Signed]:
+        """Try the guardian's calls and sign them, but send none. Raises as `send` does."""
+        wanted = [Transaction(to_checksum_address(one.to), one.data) for one in calls]
+        return run(Sender(self._account, tips=URGENT_TIPS).sign(self.chain_id, wanted), self.web3)
 
 
 @contextmanager
@@ -122,7 +138,7 @@ def opened(
         if is_development and not web3.eth.get_balance(account.address):
             giver = deploy.local_account(development_keys()[0])
             send(web3, giver, account.address, [b""], value=_DEVELOPMENT_GIFT)
-        yield VaultWallet(found, account)
+        yield VaultWallet(found, account, is_urgent=as_guardian)
 
 
 def _known_key(address: str) -> bytes | None:

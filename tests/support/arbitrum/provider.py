@@ -54,6 +54,10 @@ class ArbitrumProvider(Provider):
         self.kept_states: int | None = None
         """The number of recent blocks whose state it has; None for an archive node."""
         self.tip = 0
+        self.others_tip = -1
+        """Others fill every block at this tip. A transaction that offers no more is dropped."""
+        self.tips: list[int] = []
+        """What each transaction has offered above the base fee."""
 
     def respond(self, content: bytes) -> CannedResponse:
         """Let one of the nodes behind this address answer the whole request."""
@@ -126,7 +130,8 @@ class ArbitrumProvider(Provider):
     def _sequence(self, raw: str) -> Any:
         """Answer with the hash, also for a transaction that the sequencer then drops.
 
-        There is no pool. It drops a fee below the base fee, and an early nonce after a second.
+        There is no pool. It drops a fee below the base fee, a tip that others outbid, and an early
+        nonce after a second.
         """
         if len(raw) // 2 > _BYTES_MAX:
             return refused(-32000, "oversized data")
@@ -141,7 +146,9 @@ class ArbitrumProvider(Provider):
                 return name
             time.sleep(0.02)
         block = self._ask("eth_getBlockByNumber", "latest", False)
-        if fields["maxFeePerGas"] < int(block["baseFeePerGas"], 16):
+        above_base = fields["maxFeePerGas"] - int(block["baseFeePerGas"], 16)
+        self.tips.append(tip := min(fields["maxPriorityFeePerGas"], above_base))
+        if tip <= self.others_tip:
             return name
         return self._ask("eth_sendRawTransaction", raw)
 

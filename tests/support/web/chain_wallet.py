@@ -48,6 +48,8 @@ class ChainWallet(Wallet):
         """Those for which a page has asked for a receipt in vain."""
         self.refuses: set[str] = set()
         """Methods that its node, or its user, refuses."""
+        self.others_tip = -1
+        """Others fill every block at this tip. A transaction that offers no more is dropped."""
         self.set_ether(10**18)
         if kind == "key":
             return
@@ -107,6 +109,8 @@ class ChainWallet(Wallet):
                 return {"result": self.sign_typed_data(json.loads(params[1]))}
             case "eth_sendTransaction":
                 self.sent.append(params[0])
+                if int(params[0].get("maxPriorityFeePerGas", "0x0"), 16) <= self.others_tip:
+                    return {"result": "0x" + secrets.token_hex(32)}
                 return {"result": self.send(params[0])}
         answer = self._ask(method, params)
         if method == "eth_getTransactionReceipt" and not answer.get("result"):

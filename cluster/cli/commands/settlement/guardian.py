@@ -18,17 +18,29 @@ from quorumbook.cluster.cli.commands.settlement.vault_options import (
     block_option,
     place_options,
 )
+from quorumbook.cluster.runtime.chain.sending.gas_price import GWEI, URGENT_TIPS
 from quorumbook.cluster.runtime.output.console import price, print_lines, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import chain_time
 
 if TYPE_CHECKING:
+    from quorumbook.cluster.runtime.chain.sender import Signed
     from quorumbook.cluster.runtime.chain.vault_reader import VaultReader
     from quorumbook.cluster.services.settlement.procedures.guardian import GuardianStatus
 
 _PAUSE_HOURS_MAX: Final = 72
 """PAUSE_MAX of contracts/src/Guardian.sol."""
 _SECONDS_PER_HOUR: Final = 3_600
+_SIGNED_TRANSACTION: Final = b"\x04"
+"""The kind of message in Arbitrum's delayed inbox that holds a signed transaction."""
+_ABOUT_TIPS: Final = (
+    f"offer a priority fee of {URGENT_TIPS.first // GWEI} gwei in the wallet that sends this, and "
+    "ten times as much whenever it has waited for 15 seconds"
+)
+_ABOUT_POSTING: Final = (
+    "nothing was sent. Give `raw` to any provider, or `inbox_message` to sendL2Message of "
+    "Arbitrum's delayed inbox on Ethereum. Another transaction of this wallet makes it void"
+)
 
 
 @click.group("guardian", short_help="pause payments, return withdrawals, veto new keys")
@@ -36,8 +48,8 @@ def guardian() -> None:
     """Pause payments, return withdrawals and veto new keys, as the vault's guardian.
 
     With --print, a command sends nothing and needs no key: it prints the transactions for a
-    multisig wallet. The guardian of a development chain needs no key, either. See "When settlers
-    alarm `foreign_batch`" in docs/on-call/stolen-keys.md.
+    multisig wallet. With --sign, it prints them signed. The guardian of a development chain needs
+    no key. See "When settlers alarm `foreign_batch`" in docs/on-call/stolen-keys.md.
 
     Example: quorumbook settlement guardian show
     """
@@ -48,18 +60,25 @@ def sends_calls(
 ) -> Callable[[Callable[..., list[Call]]], Callable[..., None]]:
     """Turn a function that prepares the guardian's transactions into a command.
 
-    The command sends the transactions and then shows the vault, or it only prints them.
+    The command sends the transactions and then shows the vault, or it only prints or signs them.
     """
 
     def decorated(prepare: Callable[..., list[Call]]) -> Callable[..., None]:
         @wraps(prepare)
-        def run(*, access: Access, is_printed: bool, **rest: object) -> Result:
+        def run(*, access: Access, is_printed: bool, is_signed: bool, **rest: object) -> Result:
+            if is_printed and is_signed:
+                raise click.UsageError("give either --print or --sign")
             if is_printed:
                 with access.open_reader() as vault:
                     calls = prepare(vault=vault, **rest)
+                if calls:
+                    print_lines(_ABOUT_TIPS, err=True)
                 return printed_calls(calls)
             with access.opened(as_guardian=True) as own:
-                for call in prepare(vault=own, **rest):
+                calls = prepare(vault=own, **rest)
+                if is_signed:
+                    return _printed_signed(own.sign(calls))
+                for call in calls:
                     own.send(call)
                 return show(own)
 
@@ -69,7 +88,14 @@ def sends_calls(
             is_flag=True,
             help="Print the transactions instead of sending them.",
         )
-        return option(access_options(prints_result(run)))
+        sign_option = click.option(
+            "--sign",
+            "is_signed",
+            is_flag=True,
+            help="Print the signed transactions instead of sending them, for Arbitrum's delayed "
+            "inbox.",
+        )
+        return option(sign_option(access_options(prints_result(run))))
 
     return decorated
 
@@ -249,9 +275,31 @@ def printed_calls(calls: Sequence[Call]) -> Result:
         }
         for call in calls
     ]
+    return _listed(told)
+
+
+def _printed_signed(signed: Sequence[Signed]) -> Result:
+    print_lines(_ABOUT_POSTING, err=True)
+    return _listed(
+        [
+            {
+                "nonce": one.nonce,
+                "hash": one.transaction,
+                "raw": "0x" + one.raw.hex(),
+                "inbox_message": "0x" + (_SIGNED_TRANSACTION + one.raw).hex(),
+            }
+            for one in signed
+        ]
+    )
+
+
+def _listed(told: list[dict[str, object]]) -> Result:
     text: list[str] = []
     for one in told:
-        text += ([""] if text else []) + [f"{name:<8}  {value}" for name, value in one.items()]
+        width = max(map(len, one))
+        text += ([""] if text else []) + [
+            f"{name:<{width}}  {value}" for name, value in one.items()
+        ]
     return Result(told, *text)
 
 

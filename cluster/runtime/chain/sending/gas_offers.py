@@ -4,9 +4,9 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from quorumbook.cluster.runtime.chain.sending.gas_price import GasPrice, next_bid, usual_offer
 from quorumbook.cluster.runtime.chain.sending.transactions import Transaction
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError, GasTooExpensiveError
-from quorumbook.contracts.gas_price import GasPrice, usual_offer
 
 Reserve = Callable[[Mapping[int, int]], int]
 """Gets the highest costs in wei by nonce; returns how many may be sent, or raises for none."""
@@ -44,20 +44,39 @@ class Terms(NamedTuple):
     balance: int
     fee_max: int
     tip_max: int
+    demanded_tip_max: int
+    """A node that calls an offer too low gets no higher tip."""
     reserve: Reserve
 
 
-def outbidding(usual: Attempt, last: Attempt | None, terms: Terms) -> Attempt:
-    """Return an attempt that offers more than the last one with its nonce.
+def spare_for_gas(attempts: Sequence[Attempt], balance: int) -> int:
+    """Return what each unit of gas may cost more, so that half of the remaining ETH stays.
 
-    An offer at the limit of fees or of the ETH is repeated, because nodes may have dropped it.
+    The guardian, for one, must still be able to pay for what follows a pause.
     """
-    for offer in (last.offer.raised(), last.offer) if last else ():
-        attempt = usual._replace(offer=GasPrice(*map(max, usual.offer, offer, strict=True)))
-        can_pay = attempt.cost + attempt.transaction.value <= terms.balance
-        if offer.fee <= terms.fee_max and can_pay:
-            return attempt
-    return usual
+    left = balance - sum(one.cost + one.transaction.value for one in attempts)
+    return max(0, left) // (2 * max(1, sum(one.gas for one in attempts)))
+
+
+def outbidding(
+    usual: Sequence[Attempt], earlier: Mapping[int, Attempt], terms: Terms
+) -> list[Attempt]:
+    """Return the first attempts that can be paid for, with more than earlier ones have offered.
+
+    An offer at a limit is repeated, because nodes may have dropped it. Raises ChainError.
+    """
+    if any(one.nonce in earlier for one in usual):
+        for change in (_bid, _repeated):
+            with suppress(ChainError):
+                changed = [
+                    one._replace(offer=change(one.offer, last.offer, terms))
+                    if (last := earlier.get(one.nonce))
+                    else one
+                    for one in usual
+                ]
+                if allowed := affordable(changed, terms):
+                    return allowed
+    return affordable(usual, terms)
 
 
 def affordable(attempts: Sequence[Attempt], terms: Terms) -> list[Attempt]:
@@ -78,18 +97,47 @@ def affordable(attempts: Sequence[Attempt], terms: Terms) -> list[Attempt]:
     return allowed[: terms.reserve({one.nonce: one.cost for one in allowed})]
 
 
-def repriced(last: Attempt, terms: Terms, base_fee: int, gas: int, least_gas: int) -> Attempt:
-    """Return the same attempt, unless it has become too cheap and the limits allow more."""
-    if base_fee <= last.offer.fee and least_gas <= last.gas:
-        return last
-    usual, _ = usual_offer(base_fee, 0, terms.fee_max)
-    offer = GasPrice(*map(max, usual, last.offer.raised(), strict=True))
-    offer = offer._replace(fee=min(offer.fee, max(base_fee, terms.fee_max)))
-    attempt = last._replace(gas=gas, least_gas=least_gas, offer=offer)
-    with suppress(ChainError):
-        if offer.tip <= offer.fee and affordable([attempt], terms):
-            return attempt
+def repriced(last: Attempt, now: Attempt, terms: Terms, base_fee: int, *, bids: bool) -> Attempt:
+    """Return what to send again: the same, unless it is too cheap and the limits allow more.
+
+    `now` has the gas that it needs now. With `bids`, others are taken to offer a higher tip.
+    """
+    usual = usual_offer(base_fee, 0, terms.fee_max)
+    offers = [_bid(usual, last.offer, terms)] if bids and last.offer.tip < terms.tip_max else []
+    if base_fee + last.offer.tip > last.offer.fee or now.least_gas > last.gas:
+        offers.append(_replacing(usual, last.offer, last.offer.raised().tip, terms))
+    for offer in offers:
+        with suppress(ChainError):
+            if base_fee <= offer.fee and affordable([now._replace(offer=offer)], terms):
+                return now._replace(offer=offer)
     return last
+
+
+def demanded(refused: Attempt, terms: Terms) -> Attempt:
+    """Return the attempt that follows one which a node has called too cheap. Raises ChainError."""
+    fee, tip = refused.offer.raised()
+    tip = max(refused.offer.tip, min(tip, terms.demanded_tip_max))
+    attempt = refused._replace(offer=GasPrice(fee, tip))
+    affordable([attempt], terms)
+    return attempt
+
+
+def _bid(usual: GasPrice, last: GasPrice, terms: Terms) -> GasPrice:
+    if last.tip >= terms.tip_max:
+        return _repeated(usual, last, terms)
+    return _replacing(usual, last, next_bid(last.tip), terms)
+
+
+def _repeated(usual: GasPrice, last: GasPrice, terms: Terms) -> GasPrice:
+    tip = max(usual.tip, min(last.tip, terms.tip_max))
+    return GasPrice(max(usual.fee, last.fee), tip)
+
+
+def _replacing(usual: GasPrice, last: GasPrice, tip: int, terms: Terms) -> GasPrice:
+    tip = max(usual.tip, min(tip, terms.tip_max))
+    fee = max(usual.with_tip(tip).fee, last.with_tip(tip).fee, last.raised().fee)
+    fee = max(usual.fee, min(fee, terms.fee_max))
+    return GasPrice(fee, min(tip, fee))
 
 
 def _ether(wei: int) -> str:

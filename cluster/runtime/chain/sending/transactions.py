@@ -22,6 +22,14 @@ class Transaction(NamedTuple):
     value: int = 0
 
 
+class Signed(NamedTuple):
+    """A transaction that anybody can post."""
+
+    nonce: int
+    transaction: str
+    raw: bytes
+
+
 class Receipt(NamedTuple):
     """A transaction that is in a block."""
 

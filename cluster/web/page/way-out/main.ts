@@ -104,7 +104,7 @@ const take = ({ kind, transactions = [] }: Step): Promise<void> =>
         if (stop.aborted) return;
         const count = transactions.length > 1 ? ` (${at + 1}/${transactions.length})` : '';
         tell(msg('Confirm in your wallet') + count);
-        await send(vault!, address, one, () => tell(msg('Waiting for the network') + count), stop);
+        await send(vault!, address, one, (words) => tell(words + count), stop);
       }
       if (!stop.aborted && (kind === 'claim' || kind === 'escape')) news = msg('The vault has paid your wallet.');
     } finally {

@@ -1,12 +1,34 @@
 // Has the wallet send one transaction, and waits until the vault shows its effect.
 import type { Transaction } from './steps';
 import { encode, hexOf, refusalIn, type Vault } from './vault';
-import { ask, codeOf, REFUSED_BY_USER, requireChain, Trouble } from './wallet';
+import { ask, codeOf, type Provider, REFUSED_BY_USER, requireChain, Trouble } from './wallet';
 import { msg, str } from './words';
 
 const LOOK_MS = 1_000;
 /** A wallet may have a receipt a moment before its node has that block. */
 const LOOKS_AFTER_RECEIPT = 5;
+/** Arbitrum fills blocks in the order of tips, and wallets offer none there. In wei: 0.01, 0.1 and 1 gwei. */
+const TIPS = [10n ** 7n, 10n ** 8n, 10n ** 9n];
+/** Arbitrum drops a transaction that has waited for 12 seconds. */
+const DROPPED_MS = 15_000;
+/** The code of an account that has a key, and sends its own transactions (EIP-7702). */
+const DELEGATED = '0xef0100';
+
+const quantity = (value: bigint | number): string => `0x${value.toString(16)}`;
+
+async function offerOf(provider: Provider, tip: bigint): Promise<object> {
+  const price = BigInt(await ask<string>(provider, 'eth_gasPrice'));
+  return { maxFeePerGas: quantity(2n * price + tip), maxPriorityFeePerGas: quantity(tip) };
+}
+
+const nonceOf = (provider: Provider, from: string): Promise<string> =>
+  ask(provider, 'eth_getTransactionCount', from, 'latest');
+
+/** A contract, such as a Safe, waits for its owners, and one of them chooses the tip. */
+async function paysOwnGas(provider: Provider, from: string): Promise<boolean> {
+  const code = await ask<string>(provider, 'eth_getCode', from, 'latest');
+  return code === '0x' || code.startsWith(DELEGATED);
+}
 
 export async function accountOf(vault: Vault): Promise<string> {
   const [address] = await ask<string[]>(vault.provider, 'eth_accounts');
@@ -14,12 +36,12 @@ export async function accountOf(vault: Vault): Promise<string> {
   return address;
 }
 
-/** `sent` is called when the wallet has nothing more to ask. With `stop`, the user ends the wait. */
+/** `tell` gets what the user is waiting for. With `stop`, the user ends the wait. */
 export async function send(
   vault: Vault,
   from: string,
   { name, values, watched, isDone }: Transaction,
-  sent: () => void,
+  tell: (words: string) => void,
   stop: AbortSignal,
 ): Promise<void> {
   const { provider, place } = vault;
@@ -31,14 +53,43 @@ export async function send(
   if (isDone?.(value)) return;
   const before = String(value);
   await ask(provider, 'eth_call', call, 'latest'); // a call that the vault refuses then costs no gas
+  const [first, ...higher] = TIPS;
+  const [offer, nonce, bids] = await Promise.all([
+    offerOf(provider, first!),
+    nonceOf(provider, from),
+    paysOwnGas(provider, from),
+  ]);
   if (stop.aborted) return;
-  const params = [{ ...call, chainId: `0x${place.chain.toString(16)}` }];
-  const hash = await provider.request({ method: 'eth_sendTransaction', params });
-  if (!stop.aborted) sent();
-  for (let looks = 0; !stop.aborted;) {
+  const request = (terms: object): Promise<unknown> =>
+    provider.request({
+      method: 'eth_sendTransaction',
+      params: [{ ...call, chainId: quantity(place.chain), ...terms }],
+    });
+  const hashes = [await request(offer)];
+  if (!stop.aborted) tell(msg('Waiting for the network'));
+  for (let looks = 0, bidAt = Date.now() + DROPPED_MS; !stop.aborted;) {
     // A failed look is no failed transaction.
     if ((await watched(vault).then(String, () => before)) !== before) return;
-    const receipt = await ask<{ status: string } | null>(provider, 'eth_getTransactionReceipt', hash).catch(() => null);
+    const receipts = await Promise.all(
+      hashes.map((hash) =>
+        ask<{ status: string } | null>(provider, 'eth_getTransactionReceipt', hash).catch(() => null),
+      ),
+    );
+    const receipt = receipts.find(Boolean);
+    if (!receipt && bids && higher.length && Date.now() >= bidAt) {
+      // With the same nonce, only one of them can be executed.
+      const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider, higher[0]!)]).catch(() => []);
+      if (now === nonce && !stop.aborted) {
+        higher.shift();
+        tell(msg('The network is busy. Confirm a higher fee in your wallet'));
+        const hash = await request({ ...raised, nonce }).catch(() => null); // the earlier one may still arrive
+        if (hash) hashes.push(hash);
+        else higher.length = 0;
+        if (!stop.aborted)
+          tell(msg('The network is busy. If nothing happens, speed the transaction up in your wallet'));
+      }
+      bidAt = Date.now() + DROPPED_MS;
+    }
     if (receipt && !Number(receipt.status))
       throw new Trouble(msg('The transaction has failed. Your money is still in the vault, so try again.'));
     // Somebody else may have made the same change just before. Then it has had no effect.

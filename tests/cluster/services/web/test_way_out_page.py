@@ -143,6 +143,27 @@ def test_wallet_that_fetches_from_the_page_exits_and_learns_that_its_money_has_a
 
 
 @pytest.mark.slow
+def test_exit_that_others_outbid_is_sent_again_with_its_nonce_and_a_higher_tip(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    vault = in_thread(Exchange, anvil_url, tmp_path)
+    phone, wallet = visit(chromium, vault, ALICE)
+    wallet.others_tip = 10**8
+    nonce = hex(vault.web3.eth.get_transaction_count(vault.accounts[ALICE].address))
+    phone.page.clock.install()
+    phone.connect(link(vault.deployed.address))
+    phone.tap("Ask for an exit")
+    for words in ("Waiting for the network", "speed the transaction up"):
+        phone.page.get_by_text(words).wait_for()
+        phone.photograph("busy")
+        phone.page.clock.fast_forward(15_000)
+    phone.sees("Your exit waits")
+
+    offers = [(int(one["maxPriorityFeePerGas"], 16), one.get("nonce")) for one in wallet.sent]
+    assert offers == [(10**7, None), (10**8, nonce), (10**9, nonce)]
+
+
+@pytest.mark.slow
 def test_withdrawal_on_arbitrum_is_not_payable_before_its_block(
     chromium: Chromium, tmp_path: Path
 ) -> None:
