@@ -36,6 +36,7 @@ from tests.released.installed import (
 )
 from tests.released.kinds.play import add_play
 from tests.released.kinds.real import add_real
+from tests.released.kinds.running import add_running
 from tests.released.launched import add_launch
 from tests.released.release import RELEASES, Release, releases
 from tests.released.web.adding import add_web
@@ -104,6 +105,7 @@ class Addition:
         add_exchange(release, self._installed, self._work)
         add_play(release, self._installed, self._work)
         add_real(release, self._installed, self._work)
+        add_running(release, self._installed, self._work)
         add_launch(release, self._installed, self._work)
         words = ("-m", "tests.released.surface")
         surface = json.loads(self._installed.python(*words, variables={"QUORUMBOOK_PURE": "1"}))

@@ -133,9 +133,13 @@ class Cluster:
 
     def start(self, made_ns: int, *words: str) -> None:
         """Start on data from that time, with new certificates if the old ones have expired."""
+        self.renew_certificates(made_ns)
+        self.up(*words)
+
+    def renew_certificates(self, made_ns: int) -> None:
+        """Replace the certificates of data from that time, if they have expired."""
         if time.time_ns() - made_ns > 360 * _DAY_NS:
             self.quorumbook("keys", "rotate")
-        self.up(*words)
 
     def up(self, *words: str) -> dict[str, Any]:
         """Start the stopped nodes, and return the output of `up --json`."""

@@ -11,6 +11,8 @@
     real-data.tar.xz     the folder of an exchange with signed commands and a backup store
     play-data.tar.xz     the folder of an exchange with play money, a match and rewards
     real.json.xz, play.json.xz   their API keys and digests
+    running-data.tar.xz  since 0.9.0: an exchange with webhooks, a vote and markets under way
+    running.json.xz      its queue, its vote and its digests
     launch-data.tar.xz   since 0.5.0: the folders and safes of a launch; since 0.8.0 also its data
     launch.json.xz       its agreements and digests
     histories.tar.xz     whole logs

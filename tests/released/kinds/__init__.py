@@ -1,1 +1,1 @@
-"""A stored exchange of the kind `real`, and one of the kind `play`."""
+"""Stored exchanges: a `real` one, a `play` one, and one that was stopped with work under way."""
