@@ -4,7 +4,6 @@ import secrets
 from pathlib import Path
 from typing import NamedTuple
 
-from quorumbook.client import Client
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.owner_records import ApprovalRecord
@@ -24,7 +23,6 @@ from quorumbook.cluster.services.web.installation import existing_server_key
 from quorumbook.cluster.services.web.login.refusals import RefusedAttempt
 from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.cluster.services.web.trading.approvals import FIRST_RULES
 from quorumbook.cluster.services.web.venue.account_worth import worth_of
 from quorumbook.node.domain.commands import MAX_SLOT
 
@@ -145,9 +143,5 @@ def report_on(data: Path, owner: Owner, agent: Agent) -> AgentReport:
 
 
 def _approvals(data: Path, owner: Owner) -> list[ApprovalRecord]:
-    async def work(client: Client) -> list[ApprovalRecord]:
-        if (await client.queries.status(linearizable=True)).rules_version < FIRST_RULES:
-            raise DeploymentError("agents need rules 3: quorumbook config rules 3")
-        return await client.queries.approvals(owner.account)
-
-    return sorted(read(data, work, owner.key), key=lambda one: one.key)
+    found = read(data, lambda client: client.queries.approvals(owner.account), owner.key)
+    return sorted(found, key=lambda approval: approval.key)

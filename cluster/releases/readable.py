@@ -19,6 +19,7 @@ from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.trading_rules import too_old_to_upgrade
 from quorumbook.config import ConfigError
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
@@ -37,7 +38,7 @@ WITH_MIGRATIONS: Final = {
 
 
 def require_readable(data: Path) -> None:
-    """Raise DeploymentError or ConfigError for settings, rules or tables that are too new."""
+    """Raise DeploymentError or ConfigError if settings, rules or tables are unsuitable."""
     deployment = open_deployment(data)
     for file in data.glob("settler-*/settler.toml"):
         load_settler(file)
@@ -47,9 +48,12 @@ def require_readable(data: Path) -> None:
         load_settings(file)
     statuses = poll_status(deployment).values()
     rules = sorted(one.rules.current for one in statuses if one)
-    # The median, so that one lying node cannot block an upgrade.
-    if rules and (current := rules[len(rules) // 2]) > NEWEST_RULES:
-        raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")
+    if rules:
+        current = rules[len(rules) // 2]  # The median, so that one lying node blocks no upgrade.
+        if current > NEWEST_RULES:
+            raise DeploymentError(f"rules {current} apply, and it knows only rules {NEWEST_RULES}")
+        if reason := too_old_to_upgrade(current):
+            raise DeploymentError(reason)
     # An operator's login needs a passphrase, and no program runs on that machine.
     history = data / location.FOLDER
     if history.exists() and not is_sealed(history / location.ADDRESS_FILE):

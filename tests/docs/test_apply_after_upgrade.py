@@ -24,11 +24,12 @@ from tests.support.namespaces.launching import (
     launch,
     make_api_keys,
     renew_certificates,
+    running_world,
     standing,
     trade,
     withdraw,
 )
-from tests.support.namespaces.upgrading import install_last_release, running_old_world, upgrade_all
+from tests.support.namespaces.upgrading import install_last_release, upgrade_all
 from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.soak, pytest.mark.timeout(3_600)]
@@ -38,7 +39,11 @@ _LATER_SETTINGS: Final = (
 )
 _SHARED: Final = 13
 """This node's machine also has a web process."""
-_ALLOW_SHARING: Final = ("cluster/public_file/file_checks.py", '("web", "proxy", ', '("proxy", ')
+_ALLOW_SHARING: Final = (
+    "cluster/operations/public_file/file_checks.py",
+    '("web", "proxy", ',
+    '("proxy", ',
+)
 """Only version 0.5.0 could launch that. Its exchanges may still have it after their upgrades."""
 _WITH_BUCKET: Final = """python - <<END
 import os, pathlib, time
@@ -110,7 +115,7 @@ def check_hidden_keys(world: World) -> None:
 def test_upgraded_exchange_applies_only_newer_files_that_a_quorum_has_signed(
     tmp_path: Path,
 ) -> None:
-    with running_old_world(tmp_path) as world:
+    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         launch_with_old_code(world)
         admit_traders(world)
         make_api_keys(world)

@@ -1,4 +1,4 @@
-"""Version 0.8.0 launches an exchange under systemd, which then upgrades while it trades."""
+"""Version 0.9.0 launches an exchange under systemd, which then upgrades while it trades."""
 
 import os
 from pathlib import Path
@@ -12,6 +12,7 @@ from tests.support.namespaces.launching import (
     World,
     admit_traders,
     make_api_keys,
+    running_world,
     trade,
     trading,
     withdraw,
@@ -25,7 +26,6 @@ from tests.support.namespaces.upgrading import (
     reboot,
     renew_site_certificate,
     replace_settings_as_packages_do,
-    running_old_world,
     switch,
     switch_rules,
     upgrade_all,
@@ -56,11 +56,11 @@ def check_commands(world: World) -> None:
 
 
 def go_back_and_forth(world: World) -> None:
-    """Run 0.8.0 with the new settings. The new command then installs a missing one itself."""
+    """Run 0.9.0 with the new settings. The new command then installs a missing one itself."""
     team, servers = world.team, (11, SERVER)
     switch(world, *servers, back=True)
     for number in servers:
-        assert "0.8.0" in team.type(number, "grep -m1 ^version /opt/quorumbook/pyproject.toml")
+        assert "0.9.0" in team.type(number, "grep -m1 ^version /opt/quorumbook/pyproject.toml")
     trade(world)
     switch(world, *servers)
 
@@ -74,7 +74,7 @@ def go_back_and_forth(world: World) -> None:
 def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_back(
     tmp_path: Path,
 ) -> None:
-    with running_old_world(tmp_path) as world:
+    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         launch_with_last_release(world)
         admit_traders(world)
         make_api_keys(world)
@@ -83,7 +83,7 @@ def test_one_command_on_each_machine_upgrades_everything_and_all_servers_come_ba
             upgrade_all(world)
             await_well(world, but="trading rules")
             await_new_rules(world)
-        assert world.ask("config rules")["rules"] == 8
+        assert world.ask("config rules")["rules"] == 9
         check_commands(world)
         go_back_and_forth(world)
         switch_rules(world)

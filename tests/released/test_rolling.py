@@ -28,8 +28,8 @@ def test_missing_server_fails_only_a_strict_run(
 @pytest.mark.parametrize(
     ("words", "expected"),
     [
-        ([], ["real-6a824b67", "play-6a824b67"]),
-        (["--kind", "play"], ["play-6a824b67"]),
+        ([], ["real-9c3372f8", "play-9c3372f8"]),
+        (["--kind", "play"], ["play-9c3372f8"]),
     ],
 )
 def test_options_select_whole_upgrades_and_each_has_its_own_folder(

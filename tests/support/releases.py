@@ -20,15 +20,15 @@ _COPIED: Final = (
     "config/requirements",
     "cluster/releases",
 )
-DEBIANS_PYTHON: Final = "/usr/bin/python3.11"
-"""Servers of the last release have it, because it comes with Debian 12."""
+FORMAT_8: Final = "6a824b67"
+"""The commit of 0.8.0, whose folders have no exchange.toml and fewer settings."""
 
 
-def _makefile(python: str, places: str) -> str:
+def _makefile(places: str) -> str:
     """Return a Makefile whose environment finds its packages by the line `places`."""
     return f"""\
 server:
-\t{python} -I -m venv --without-pip .venv
+\t{sys.executable} -I -m venv --without-pip .venv
 \tcd .venv/lib/*/site-packages; echo '{places}' >shared.pth
 \techo '#!$(CURDIR)/.venv/bin/python' >.venv/bin/quorumbook
 \techo 'from quorumbook.cluster.__main__ import main; main()' >>.venv/bin/quorumbook
@@ -41,22 +41,20 @@ def commit_release(
     checkout: Path,
     version: str,
     files: Mapping[str, str] | None = None,
-    python: str = sys.executable,
 ) -> str:
     """Commit a version in a new or an earlier checkout, with that tag; return its release."""
     for name in _COPIED:
         unwanted = shutil.ignore_patterns("__pycache__")
         shutil.copytree(ROOT / name, checkout / name, ignore=unwanted, dirs_exist_ok=True)
-    makefile = _makefile(python, f'import site; site.addsitedir("{sysconfig.get_path("purelib")}")')
+    makefile = _makefile(f'import site; site.addsitedir("{sysconfig.get_path("purelib")}")')
     for name, text in {"Makefile": makefile, "VERSION": version, **(files or {})}.items():
         (checkout / name).parent.mkdir(exist_ok=True)
         (checkout / name).write_text(text)
     return _commit(checkout, version)
 
 
-def unpack_released(folder: Path, *paths: str) -> None:
-    """Write the sources of the last release. Skip the test if this clone lacks them."""
-    commit = upgraded_release().name
+def unpack_released(folder: Path, commit: str, *paths: str) -> None:
+    """Write the sources of a release. Skip the test if this clone lacks them."""
     words = ["git", "-C", str(ROOT), "archive", commit, *paths]
     packed = subprocess.run(words, capture_output=True, check=False)
     if packed.returncode:
@@ -65,30 +63,18 @@ def unpack_released(folder: Path, *paths: str) -> None:
     subprocess.run(["tar", "-xC", folder], input=packed.stdout, check=True)
 
 
-def install_released_packages(folder: Path) -> None:
-    """Install the packages that the last release has locked, for Debian's Python."""
-    if not Path(DEBIANS_PYTHON).exists():
-        pytest.skip(f"{DEBIANS_PYTHON} is not installed")
-    unpack_released(folder, "config/requirements")
-    locks = [f"-r{folder}/config/requirements/{name}.txt" for name in ("run", "server")]
-    pip = [sys.executable, "-m", "pip", "--python", DEBIANS_PYTHON, "install", "--quiet"]
-    subprocess.run([*pip, "--compile", "--no-deps", "--target", folder, *locks], check=True)
-    shutil.rmtree(folder / "config")
+def commit_released(checkout: Path, *edits: tuple[str, str, str]) -> str:
+    """Make a release that runs the last release's code, uncompiled, and return its hash.
 
-
-def commit_released(checkout: Path, packages: str, *edits: tuple[str, str, str]) -> str:
-    """Make a release that runs the last release's code, uncompiled, on Debian's Python.
-
-    A machine has that release's packages in the folder `packages`. An edit has a file, a text in
-    it, and its replacement. Returns the release's hash.
+    An edit has a file, a text in it, and its replacement.
     """
-    unpack_released(checkout, ":!tests", ":!docs")
+    unpack_released(checkout, upgraded_release().name, ":!tests", ":!docs")
     for name, old, new in edits:
         source = (checkout / name).read_text()
         assert old in source
         (checkout / name).write_text(source.replace(old, new))
-    places = f'import sys; sys.path += ["$(CURDIR)", "{packages}"]'
-    (checkout / "Makefile").write_text(_makefile(DEBIANS_PYTHON, places))
+    places = f'import sys; sys.path += ["$(CURDIR)", "{sysconfig.get_path("purelib")}"]'
+    (checkout / "Makefile").write_text(_makefile(places))
     return _commit(checkout, "released")
 
 

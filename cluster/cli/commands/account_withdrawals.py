@@ -17,7 +17,6 @@ from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 from quorumbook.node.domain.withdrawal_terms import (
-    FIRST_RULES,
     MOST_FEE,
     MOST_MINIMUM,
     MOST_PER_DAY,
@@ -75,17 +74,13 @@ def withdraw(account: str, amount: int, *, data: Path) -> Result:
 def withdrawal_terms(*, data: Path, **options: int | None) -> Result:
     """Show the minimum, the fee and the daily limit of withdrawals, or change those that you give.
 
-    They limit the gas that owners can make you pay, and need rules 4. Exits are exempt.
+    They limit the gas that owners can make you pay. Exits are exempt.
 
     Example: quorumbook account withdrawal-terms --minimum 5 --fee 0.05
     """
     changes = {name: value for name, value in options.items() if value is not None}
 
     async def change(client: Client) -> WithdrawalTermsRecord:
-        if (await client.queries.status(linearizable=True)).rules_version < FIRST_RULES:
-            raise click.ClickException(
-                f"these terms need rules {FIRST_RULES}: `quorumbook config rules {FIRST_RULES}`"
-            )
         terms = (await client.queries.withdrawal_terms())._replace(**changes)
         await client.admin.set_withdrawal_terms(**terms._asdict())
         return terms

@@ -14,10 +14,8 @@ from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.local.deployment import genesis_limits, open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import usdc
-from quorumbook.cluster.runtime.venue.newer_commands import require_command
 from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
 from quorumbook.config import load_node, load_profile, profile_names
-from quorumbook.node.domain.commands import LATE_LIMIT_SET
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 
@@ -115,7 +113,6 @@ def late_limit(amount: int, *, data: Path) -> Result:
     """
 
     async def work(client: Client) -> int:
-        await require_command(client, LATE_LIMIT_SET, "a limit on late fills")
         return (await client.admin.set_late_limit(amount)).log_index
 
     index = trade(data, work)

@@ -39,10 +39,7 @@ from quorumbook.cluster.runtime.venue.market_rules import (
     give_guards,
     market_with_rules,
 )
-from quorumbook.cluster.runtime.venue.newer_commands import require_command
-from quorumbook.cluster.runtime.venue.roles import require_rules
 from quorumbook.cluster.runtime.venue.votes import with_texts
-from quorumbook.node.domain.commands import TAKER_DELAY_SET
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import MAX_TAKER_DELAY_NS, NANOSECONDS_PER_SECOND
 
@@ -163,7 +160,7 @@ def set_guards(market: int, *, reference: int, data: Path, **chosen: int | None)
 
     The price band rejects orders too far from the reference price. The circuit breaker halts the
     market before a fill that would move the price too far. Settings that you leave out stay as they
-    are. The reference price follows the market's fills: under rules 1 at once, under rules 2 only
+    are. The reference price follows the market's fills, but only
     when the market keeps trading at the new price.
 
     Example: quorumbook market circuit-breaker 1 --band 0.2 --move 0.1 --window 60 --pause 30
@@ -214,7 +211,6 @@ def set_delay(market: int, delay: int, *, data: Path) -> Result:
     """
 
     async def work(client: Client) -> int:
-        await require_command(client, TAKER_DELAY_SET, "a taker delay")
         return (await client.admin.set_taker_delay(market, delay)).log_index
 
     index = trade(data, work)
@@ -250,8 +246,6 @@ def set_terms(
     texts = first_texts(data, "", rules or "")
 
     async def work(client: Client) -> tuple[int, TermsRecord]:
-        await require_rules(client, "`market terms`")
-
         async def keep_text() -> None:
             if texts and rules:
                 await keep_rules(data, client, market, rules)

@@ -15,9 +15,7 @@ from quorumbook.cluster.runtime.venue.clients import trade
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
 from quorumbook.cluster.runtime.venue.roles import (
     await_complete,
-    require_rules,
     require_signatures,
-    require_signing_rules,
 )
 
 _AGAIN: Final = (
@@ -60,9 +58,6 @@ def command(operators: int, *, signed_commands: bool, data: Path) -> Result:
     source = click.get_current_context().get_parameter_source("operators")
 
     async def work(client: Client) -> int:
-        await require_rules(client, "protection")
-        if signed_commands:  # Before the first step that cannot be undone.
-            await require_signing_rules(client)
         current = (await client.queries.protection()).operators
         # Whoever only adds the switch must not vote for a smaller quorum.
         keeps = signed_commands and current and source is ParameterSource.DEFAULT

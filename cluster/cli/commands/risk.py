@@ -20,8 +20,7 @@ from quorumbook.cluster.cli.commands.risk_agents import COMMANDS
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.console import shares
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
-from quorumbook.cluster.runtime.venue.newer_commands import require_command
-from quorumbook.node.domain.commands import HOUSE_SET, MAX_RATE_FACTOR, RATE_SET
+from quorumbook.node.domain.commands import MAX_RATE_FACTOR
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope, StopReason
 
 SCOPES = click.Choice([scope.name.lower() for scope in Scope])
@@ -238,7 +237,6 @@ def bounds(
             limits = limits._replace(**named)
             await client.admin.set_trading_limits(what, number, limits)
         if rate_factor:
-            await require_command(client, RATE_SET, "a rate factor")
             await client.admin.set_rate_factor(await _address_of(client, number), rate_factor)
         return limits, None if market else await client.queries.rate_limit(number)
 
@@ -275,7 +273,6 @@ def house(
 
     async def work(client: Client) -> HouseRecord | None:
         if changes:
-            await require_command(client, HOUSE_SET, "a house")
             known = await client.queries.house() or HouseRecord(0, 0, 0, 0, 0)
             if not known.account and (account is None or most_open is None):
                 raise click.UsageError("there is no house yet: give ACCOUNT and --most-open")

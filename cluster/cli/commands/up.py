@@ -51,14 +51,12 @@ from quorumbook.cluster.runtime.local.processes import (
 )
 from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES
 from quorumbook.cluster.services.web.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.entries import NEWEST_RULES
 
 _LOOK_EVERY_SECONDS = 0.25
-
-_OLDEST_NEW_RULES = 8
-"""Older rules have known faults: under rules 5 to 7, a trader can freeze the vault."""
 
 
 @click.command("up", short_help="start a cluster on this machine")
@@ -89,7 +87,7 @@ _OLDEST_NEW_RULES = 8
 )
 @click.option(
     "--rules",
-    type=click.IntRange(_OLDEST_NEW_RULES, NEWEST_RULES),
+    type=click.IntRange(OLDEST_RULES, NEWEST_RULES),
     default=NEWEST_RULES,
     show_default=True,
     help="Trading rules of a new cluster. `quorumbook upgrade` switches to the newest.",

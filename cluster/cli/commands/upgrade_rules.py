@@ -17,7 +17,11 @@ from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.cluster.runtime.venue.roles import agree
-from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, switch_rules
+from quorumbook.cluster.runtime.venue.trading_rules import (
+    OLDEST_RULES,
+    rules_in_force,
+    switch_rules,
+)
 from quorumbook.node.domain.entries import NEWEST_RULES
 
 PATIENCE_SECONDS: Final = 90.0
@@ -50,7 +54,7 @@ def await_readiness(deployment: Deployment, *, yes: bool = False) -> None:
     """
     deadline = time.monotonic() + PATIENCE_SECONDS
     with Progress() as progress:
-        while obstacles := "; ".join([*_of_nodes(deployment), *_of_programs(deployment.root)]):
+        while obstacles := "; ".join(_obstacles(deployment)):
             if time.monotonic() > deadline:
                 raise DeploymentError(
                     f"the upgrade's last step, the switch to rules {NEWEST_RULES}, must wait: "
@@ -81,6 +85,13 @@ def _has_unchecked_programs(deployment: Deployment) -> bool:
         return bool(deployment.members_elsewhere()) or has_services(deployment)
     except UnseenProcessError:  # A node runs as another user, or in a container.
         return True
+
+
+def _obstacles(deployment: Deployment) -> Iterator[str]:
+    yield from _of_nodes(deployment)
+    # Under older rules, the services are waiting for this very switch.
+    if rules_in_force(poll_status(deployment).values()) >= OLDEST_RULES:
+        yield from _of_programs(deployment.root)
 
 
 def _of_nodes(deployment: Deployment) -> Iterator[str]:

@@ -15,7 +15,7 @@ from quorumbook.cluster.operations.deploy.backups import change_store
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.history import choose_database, require_database
 from quorumbook.cluster.operations.deploy.kinds import Kind
-from quorumbook.cluster.operations.deploy.maker import require_house_rules, require_possible_house
+from quorumbook.cluster.operations.deploy.maker import require_possible_house
 from quorumbook.cluster.operations.deploy.markets import preview_import, run_markets
 from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.play import prepare_play, terms_lines
@@ -49,7 +49,6 @@ from quorumbook.cluster.runtime.local.side_processes import found, lock_file, st
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import agree, protect_cluster
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
@@ -146,8 +145,6 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             replace(root / CURRENCY_FILE, self.play.encode())
-        if self.file.parlays and not self.before.parlays and not self.description.is_restored:
-            read(root, require_house_rules)
         self._set_limits(root)
         self._end_others(deployment)
         planned = processes_of_folder(self._save(deployment))

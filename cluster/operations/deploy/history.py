@@ -40,8 +40,7 @@ from quorumbook.cluster.runtime.local.side_processes import running
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.runtime.venue.clients import read
-from quorumbook.cluster.runtime.venue.roles import grant_role, has_rules
+from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.node.domain.terms import Role
 
 KEY: Final = "history"
@@ -99,11 +98,11 @@ def choose_database(root: Path, address: str) -> None:
 def start_history(deployment: Deployment, address: str = "") -> None:
     """Start a recorder, unless it runs; keep `address` for it, if one is given.
 
-    A leader must take commands: the recorder's key is a reader's, or a broker's under older rules.
+    A leader must take commands: the recorder's key gets the role of a reader.
     """
     root = deployment.root
     key = ensure_key(deployment.key_file(KEY))
-    grant_role(root, Role.READER if read(root, has_rules) else Role.BROKER, bytes(key.verify_key))
+    grant_role(root, Role.READER, bytes(key.verify_key))
     choose_database(root, address)
     _warn_unless_recordable(root)
     start_program(deployment, RECORDER)

@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from quorumbook.client import Client
-from quorumbook.client.record_types.records import AccountRecord, StatusRecord
+from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.operations.deploy.history import start_history
 from quorumbook.cluster.operations.deploy.programs import MAKER
@@ -25,7 +25,7 @@ from quorumbook.cluster.runtime.output.console import currency_in, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.deposits import credit, open_account
-from quorumbook.cluster.runtime.venue.maker_votes import OLD_RULES, RULES, HouseVote, missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, missing_votes
 from quorumbook.cluster.runtime.venue.roles import agree
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.funding import Cash, cash_needed
@@ -95,21 +95,13 @@ def require_possible_house(path: Path, file: ExchangeFile, markets: MarketsFile 
         raise mistakes_error(read_text(path), str(path), mistakes)
 
 
-async def require_house_rules(client: Client) -> StatusRecord:
-    """Return the exchange's status. Raises DeploymentError if its rules lack parlays."""
-    status = await client.queries.status(linearizable=True)
-    if status.rules_version < RULES:
-        raise DeploymentError(OLD_RULES)
-    return status
-
-
 async def check_house(client: Client, root: Path, file: MarketsFile) -> None:
     """Raise DeploymentError if the exchange cannot have the house that a markets file asks for."""
     if file.parlays is None:
         return
     if house_in(root):
         raise DeploymentError(f"{file.path}: delete [parlays], because {root / FILE} has it")
-    status = await require_house_rules(client)
+    status = await client.queries.status(linearizable=True)
     if file.parlays.open_parlays > (most := status.limits[Limit.POSITIONS_PER_ACCOUNT]):
         raise DeploymentError(
             f"{file.path}: `open_parlays` is above the limit `positions_per_account`, {most}"

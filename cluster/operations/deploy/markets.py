@@ -37,7 +37,7 @@ from quorumbook.cluster.runtime.output.console import currency_in, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
-from quorumbook.cluster.runtime.venue.roles import grant_role, require_rules
+from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.cluster.services.markets.accepted import (
     accepted_file,
     keep_copy,
@@ -151,7 +151,6 @@ def _refuse_edited_rules(root: Path, file: MarketsFile) -> None:
 def _import(deployment: Deployment, file: MarketsFile, before: MarketsFile | None) -> list[str]:
     root = deployment.root
     check_readable(file)  # No market may open that the resolvers of this machine cannot read.
-    read(root, lambda client: require_rules(client, "a markets file"))
     grant_role(root, Role.CREATOR, bytes(ensure_key(deployment.key_file(CREATOR)).verify_key))
     read(root, lambda client: check_house(client, root, file))
     may_lack = bool(cash_needed(file)) and not is_topped_up(root, file)

@@ -42,7 +42,6 @@ from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.play_money import require_no_play_money
-from quorumbook.cluster.runtime.venue.roles import RULES
 from quorumbook.cluster.services.settlement import development_vault
 from quorumbook.cluster.services.settlement.bound_vault import (
     DEVELOPMENT,
@@ -55,6 +54,7 @@ from quorumbook.cluster.services.settlement.bound_vault import (
 from quorumbook.config import Endpoint, fast_deposits
 from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
+from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import Role
@@ -376,7 +376,7 @@ async def _bind(client: Client, vault: BoundVault, keys: list[SigningKey]) -> No
 async def _grant_stopper(client: Client, deployment: Deployment) -> None:
     """Give the settlers a key that can halt the exchange, unless that would take a vote."""
     rules = (await client.queries.status()).rules_version
-    if rules >= RULES and not (await client.queries.protection()).operators:
+    if rules >= since.PROTECTION and not (await client.queries.protection()).operators:
         file = deployment.key_file("stopper")
         make_folder(file.parent)
         await _grant(client, Role.STOPPER, ensure_key(file))

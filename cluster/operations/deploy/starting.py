@@ -46,6 +46,9 @@ from quorumbook.cluster.runtime.local.status import NodeStatus, fetch_status
 from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES, switch_rules
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 
 
@@ -172,7 +175,9 @@ def _start(
             leader = await_leader(deployment, needed=started)
             _require_kind(beside.description.kind, leader)
             complete(deployment, wish, is_protected=beside.description.protect)
-            beside.start(deployment)
+            has_known_rules = _switch_old_rules(deployment, leader, beside)
+            if has_known_rules:
+                beside.start(deployment)
     except BaseException:
         with undisturbed():
             now = found(deployment.root, ["*"]).items()
@@ -182,10 +187,36 @@ def _start(
             discard_unbound(deployment.root, folders)
             stop_nodes(deployment, numbers)
         raise
-    lines = beside.finish(deployment)  # A bad row stops no running exchange.
+    # Outside the block above, because a bad row must stop no running exchange.
+    lines = beside.finish(deployment) if has_known_rules else []
     now_leader = fetch_status(deployment, deployment.member(leader.node))
     traits = traits_of(now_leader) if now_leader else None
     return Started(deployment, leader, started, lines, beside.play, beside.failures, traits)
+
+
+def _switch_old_rules(deployment: Deployment, leader: NodeStatus, beside: Beside) -> bool:
+    """Switch to the oldest rules that services know, if there are any. Return whether they may run.
+
+    If the switch fails, the nodes must stay up: they take the other operators' votes.
+    """
+    description, root = beside.description, deployment.root
+    has_services = processes_of_folder(beside.file) or beside.file.markets or beside.play
+    if leader.rules.current >= OLDEST_RULES or not (has_services or description.protect):
+        return True
+    # A leader that is still replaying its log reports the rules of an earlier entry.
+    current = read(root, lambda client: client.queries.status(linearizable=True)).rules_version
+    if current >= OLDEST_RULES:
+        return True
+    try:
+        agree(root, lambda client: switch_rules(client, OLDEST_RULES))
+    except DeploymentError as error:
+        beside.failures.append(
+            f"the services need rules {OLDEST_RULES}, and the switch from rules {current} is not "
+            f"done: {error}. Afterwards, repeat `quorumbook up`"
+        )
+        return False
+    print_lines(f"switched from rules {current} to rules {OLDEST_RULES}", err=True)
+    return True
 
 
 def _require_kind(kind: Kind | None, leader: NodeStatus) -> None:

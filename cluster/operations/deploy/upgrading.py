@@ -21,7 +21,7 @@ from quorumbook.cluster.runtime.local.programs import Program, Running, running_
 from quorumbook.cluster.runtime.local.same_state import NodeFailedError, await_same_state
 from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force
+from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, too_old_to_upgrade
 
 _FIRST_RULES: Final = 1
 
@@ -53,6 +53,7 @@ class Upgrade:
         """
         self._require_readable()
         self._require_rules({target.place: newest_rules})
+        self._require_known_rules(target, newest_rules)
         self._record.begin(target)
         nodes = self._move_nodes(lambda _: target, every=every, changed_at=changed_at)
         return nodes + self._beside.run(lambda _: target, every=every, changed_at=changed_at)
@@ -223,6 +224,17 @@ class Upgrade:
                     f"rules {current} apply, and {place} supports rules up to {supported}: it "
                     "cannot run this cluster any more"
                 )
+
+    def _require_known_rules(self, target: Program, newest_rules: int) -> None:
+        """Raise DeploymentError if a node would get a release whose services lack its rules."""
+        statuses = list(filter(None, poll_status(self._deployment).values()))
+        nodes = filter(None, map(self._running, self._deployment.numbers_here()))
+        has_other_release = any(not node.program.is_same(target) for node in nodes) or any(
+            status.rules.newest < newest_rules for status in statuses
+        )
+        reason = statuses and too_old_to_upgrade(rules_in_force(statuses))
+        if has_other_release and reason:
+            raise DeploymentError(reason)
 
     def _require_readable(self) -> None:
         """Raise DeploymentError if the program that runs here cannot use a node's settings."""

@@ -19,8 +19,9 @@ from quorumbook.cluster.operations.releases.quorum import LEAST
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.venue.clients import read, trade
-from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, RULES, missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, missing_votes
 from quorumbook.cluster.runtime.venue.play_money import mark
+from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES, switch_rules
 from quorumbook.contracts.addresses import parse_address
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.contracts.deploy import newest_code
@@ -33,6 +34,7 @@ _REPEAT_SECONDS: Final = 60.0
 _FRESH_VOTE_SECONDS: Final = 600.0
 _WITHDRAWAL_TERMS: Final = (DEFAULT_MINIMUM, 0, DEFAULT_PER_DAY)
 _OTHER_VOTES: Final = "another operator's votes on keys, which `quorumbook votes list` shows"
+_COUNTED_OR_DONE: Final = {Code.VOTES_MISSING, Code.KEY_EXISTS, Code.RULES_INVALID}
 _Commands = dict[str, Callable[[], Awaitable[object]]]
 
 
@@ -77,7 +79,7 @@ class Voting:
                 try:
                     await command()
                 except RejectedError as error:
-                    if error.code not in {Code.VOTES_MISSING, Code.KEY_EXISTS}:
+                    if error.code not in _COUNTED_OR_DONE:
                         raise
                 self._sent_at[name] = time.monotonic()
 
@@ -158,9 +160,8 @@ class Voting:
         queries, terms, limits = client.queries, self._file.vault, limits_of(self._file)
         vault, treasury = await client.vault.state(linearizable=True), await queries.treasury()
         status = await queries.status(linearizable=True)
-        has_rules, wallet = status.rules_version >= RULES, self._agreement.maker
-        house = await queries.house() if has_rules else None
-        rates = await queries.rate_factors() if has_rules else {}
+        wallet, house = self._agreement.maker, await queries.house()
+        rates = await queries.rate_factors()
         # The votes for the maker open its accounts. `_for_maker` has checked whose the house is.
         maker = await queries.account_at(wallet) if wallet else None
         of_maker = {maker and maker.number, house and house.account} - {treasury.fee_account}
@@ -212,6 +213,11 @@ class Voting:
 
     async def _renew(self, client: Client) -> str:
         proposal, machines = self._proposal, self._agreement.machines
+        # A restored log has its old rules, and the servers' services wait for newer ones.
+        status = await client.queries.status(linearizable=True)
+        if proposal.restore and status.rules_version < OLDEST_RULES:
+            await self._send({"rules": partial(switch_rules, client, OLDEST_RULES)})
+            return f"another operator's vote for rules {OLDEST_RULES}"
         known = {one.public_key: one for one in await client.queries.keys()}
         if proposal.change and (awaited := await self._change_people(client, known)):
             return awaited

@@ -22,7 +22,7 @@ from quorumbook.cluster.runtime.local.status import why_unserved
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.config import Endpoint
 from quorumbook.node.member_frames import MembersChange, encode_change, encode_signed_change
-from quorumbook.node.membership.member_list import MEMBER_RULES, Membership
+from quorumbook.node.membership.member_list import Membership
 from quorumbook.node.membership.members_file import MEMBERS_FILE, members_text
 from quorumbook.node.membership.requests import Change, ChangeRefusedError, MemberRequest, Refusal
 from quorumbook.node.membership.signed_requests import sign_request
@@ -34,8 +34,7 @@ _EXPLAINED: Final[dict[int, str]] = {
     refusals.NOT_PERMITTED: "this needs an operator's key that is not stopped",
 }
 _REASONS: Final = {
-    Refusal.OLD_RULES: f"members change only under rules {MEMBER_RULES} or newer: run `quorumbook "
-    f"config rules {MEMBER_RULES}` first",
+    Refusal.OLD_RULES: "the trading rules are too old for that: run `quorumbook upgrade` first",
     Refusal.BUSY: "the leader is still committing another change",
     Refusal.NO_MAJORITY: "a majority of the voters does not answer the leader: start them first",
     Refusal.STALE: "the members keep changing",

@@ -22,6 +22,7 @@ ADVICE: Final = {
     Code.NOT_PERMITTED: "`quorumbook keys roles` shows each key's role. In a protected exchange, "
     "only an account's own keys act for it",
     Code.QUORUM_TOO_SMALL: "`quorumbook config limits` shows resolver_quorum",
+    Code.UNKNOWN_COMMAND: "`quorumbook upgrade` switches to the trading rules of this release",
     Code.TOO_FEW_OPERATORS: "`quorumbook keys grant NAME operator` adds one",
     Code.TOO_MANY_VOTES: "`quorumbook votes withdraw` withdraws them",
     Code.ACCOUNT_STOPPED: _STOPS,

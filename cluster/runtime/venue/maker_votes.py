@@ -4,12 +4,9 @@ import struct
 from typing import Final, NamedTuple
 
 from quorumbook.client import Client
-from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.node.domain import commands, since
+from quorumbook.node.domain import commands
 from quorumbook.node.domain.limits import Limit
 
-RULES: Final = since.PARLAYS
-OLD_RULES: Final = f"parlays need rules {RULES}: run `quorumbook config rules {RULES}`"
 RATE_FACTOR: Final = 20
 """With a launch's limits, that is 2,000 orders a second: 1,000 markets with odds take 2 s."""
 
@@ -69,23 +66,19 @@ MakerVote = RateVote | HouseVote | NameVote
 async def missing_votes(
     client: Client, wallet: bytes, open_parlays: int, *, keeps_limit: bool = False
 ) -> list[MakerVote]:
-    """Return the votes that are not in force. Raises DeploymentError if the rules lack parlays.
+    """Return the votes that are not in force.
 
     A raised rate stays as the operators have set it. With `keeps_limit`, so does the limit of a
     house that belongs to the wallet: they may have stopped it.
     """
     queries, votes = client.queries, list[MakerVote]()
     status = await queries.status(linearizable=True)
-    if status.rules_version < RULES:
-        if open_parlays and not keeps_limit:
-            raise DeploymentError(OLD_RULES)
-        return votes
     owner, house = await queries.account_at(wallet), await queries.house()
     if status.limits[Limit.RATE_REFILL] and not (
         owner and owner.number in await queries.rate_factors()
     ):
         votes.append(RateVote(wallet))
-    if status.rules_version >= since.STAFF and (await queries.maker()).address != wallet:
+    if (await queries.maker()).address != wallet:
         votes.append(NameVote(wallet))
     own = await queries.subaccounts(owner.number) if owner else []
     if house is not None and house.account in {one.account for one in own}:

@@ -21,7 +21,6 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMiss
 from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
 from quorumbook.node.domain import since
-from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.domain.terms import Role
 
 RULES: Final = since.PROTECTION
@@ -31,9 +30,7 @@ _ASK_SECONDS: Final = 0.1
 
 
 async def protection_of(client: Client) -> ProtectionRecord:
-    """Return the exchange's protection. Nodes under older rules may not know the query."""
-    if not await has_rules(client):
-        return ProtectionRecord(0, complete=False)
+    """Return the exchange's protection."""
     return await client.queries.protection()
 
 
@@ -59,18 +56,8 @@ async def await_complete(client: Client) -> None:
         await asyncio.sleep(_ASK_SECONDS)
 
 
-async def require_signing_rules(client: Client) -> None:
-    """Raise DeploymentError if the rules in force are too old for signed commands."""
-    if (await client.queries.status(linearizable=True)).rules_version < SIGNING_RULES:
-        raise DeploymentError(
-            f"signed commands need rules {SIGNING_RULES}: "
-            f"run `quorumbook config rules {SIGNING_RULES}`"
-        )
-
-
 async def require_signatures(client: Client) -> None:
     """Vote for signed writes, unless they are required already. Raises DeploymentError."""
-    await require_signing_rules(client)
     if not (await client.queries.protection()).operators:
         raise DeploymentError("signed commands need a protected exchange: run `quorumbook protect`")
     if not (await client.queries.signing()).required:
@@ -86,9 +73,6 @@ def grant_role(root: Path, role: Role, public_key: bytes) -> None:
 def protect_cluster(deployment: Deployment, *, signed_commands: bool = False) -> None:
     """Protect a cluster whose three operators are all on this machine, unless it is protected."""
     root = deployment.root
-    read(root, lambda client: require_rules(client, "protection"))
-    if signed_commands:
-        read(root, require_signing_rules)
     if not read(root, protection_of).operators:
         for name in OTHER_OPERATORS:
             key = ensure_key(deployment.key_file(name))

@@ -1,16 +1,45 @@
-"""Which trading rules apply, and the switch to newer ones."""
+"""Which trading rules apply, and the switch to newer ones.
+
+Nodes, settlers and restores work under all rules. Everything else knows only those of this release
+and of the one before it, so a service asks once, at its start, and then never compares versions.
+"""
 
 import asyncio
 import time
 from collections.abc import Iterable
 from typing import Final
 
-from quorumbook.client import Client, CommandRefusedError
+from quorumbook.client import Client, ClientError, CommandRefusedError
+from quorumbook.client.queries import Queries
 from quorumbook.cluster.runtime.local.status import NodeStatus
 from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.protocol.refusals import Refusal
 
+OLDEST_RULES: Final = 9
+"""The oldest rules under which services run."""
 _CONNECT_SECONDS: Final = 10.0
+
+
+class OldRulesError(ClientError):
+    """The exchange must switch its rules first. A service waits for that, as it does for nodes."""
+
+
+async def require_known_rules(queries: Queries) -> None:
+    """Raise OldRulesError if services do not run under the rules that apply."""
+    if (current := (await queries.status()).rules_version) < OLDEST_RULES:
+        raise OldRulesError(
+            f"rules {current} apply, and this needs rules {OLDEST_RULES}: run `quorumbook upgrade`"
+        )
+
+
+def too_old_to_upgrade(current: int) -> str:
+    """Return why a running exchange of an earlier release cannot take this one; "" if it can."""
+    if current >= OLDEST_RULES:
+        return ""
+    return (
+        f"rules {current} apply, and this release needs rules {OLDEST_RULES}. Upgrade to "
+        "Quorumbook 0.9.0 first, and let its `quorumbook upgrade` switch the rules"
+    )
 
 
 def rules_in_force(statuses: Iterable[NodeStatus | None]) -> int:

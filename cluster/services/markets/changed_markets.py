@@ -1,8 +1,8 @@
 """Finds the markets of a series that differ from their file in a way that can cost traders money.
 
 One creator's or operator's key may create a market before the scheduler does, or change it before
-it has its times; under rules 3, until it opens. With a later close, that key's thief trades when
-the result is known. With other fees, the thief collects them as rebates.
+it has its times. With a later close, that key's thief trades when the result is known. With other
+fees, the thief collects them as rebates.
 """
 
 from typing import Final, NamedTuple
@@ -12,7 +12,7 @@ import structlog
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.services.markets.listing import RULES_WITH_DELAY, Listing
+from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import MarketPlan
 from quorumbook.node.domain.terms import FeeShape, MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -83,9 +83,9 @@ async def _verify_finished(
 
 
 async def verify_delay(client: Client, market: MarketRecord, plan: MarketPlan) -> None:
-    """Raise ChangedMarketError for a shorter taker delay than planned, if the rules have delays."""
+    """Raise ChangedMarketError for a shorter taker delay than planned."""
     planned_ns = plan.terms.taker_delay_ns
-    if not planned_ns or (await client.queries.status()).rules_version < RULES_WITH_DELAY:
+    if not planned_ns:
         return
     delay_ns = await client.queries.taker_delay(market.number)
     if delay_ns < planned_ns:

@@ -17,7 +17,8 @@ from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.real_markets import NEEDS_CLOSING, has_real_money
-from quorumbook.cluster.runtime.venue.roles import is_staff, require_rules
+from quorumbook.cluster.runtime.venue.roles import is_staff
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.cluster.services.markets import listing as steps
 from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, unserved_rows
 from quorumbook.cluster.services.markets.edited_rows import ignored_edits, refuse_edited_curves
@@ -25,14 +26,13 @@ from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.maker.log_terms import fund
-from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan, MarketsFileError
+from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.services.markets.pictures import load_pictures
 from quorumbook.cluster.services.markets.resolvers.trials import try_new_sources
 from quorumbook.cluster.services.markets.series import is_period
 from quorumbook.cluster.services.markets.source import repair_text, require_test_money
 from quorumbook.cluster.services.markets.subsidy_warnings import subsidy_warnings
 from quorumbook.cluster.services.markets.texts import CatalogueAccess, is_corrected, planned_entry
-from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -77,9 +77,7 @@ async def plan_import(
 ) -> Import:
     """Compare a file with the cluster and its earlier version. Raises MarketsFileError."""
     status = await client.queries.status(linearizable=True)
-    await require_rules(client, "a markets file")
-    require_movable_markets(file, status)
-    _require_tournaments(file, status)
+    await require_known_rules(client.queries)
     running = await refuse_edited_rules(client, file, catalogue)
     listings = await each(partial(steps.survey, client), file.events, steps.SURVEYED_AT_ONCE)
     planned = Import(client.cluster_id, listings, list(file.notes))
@@ -104,7 +102,7 @@ async def plan_import(
     await _check_room(client, new, status)
     selling = {one.event.period.series for one in running if one.event.period}
     planned.notes += await try_new_sources(file, new, selling)
-    planned.notes += subsidy_warnings(file, new, status.rules_version)
+    planned.notes += subsidy_warnings(file)
     planned.notes += await _other_delays(client, listings)
     planned.notes += await _other_minimums(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]
@@ -129,7 +127,6 @@ async def run_import(
     Those of a tournament with spare places always go there, because no file names its late teams.
     """
     await asyncio.to_thread(catalogue.prepare)
-    has_fundings = (await client.queries.status(linearizable=True)).rules_version >= since.STAFF
 
     def describe(one: Listing) -> None:
         with catalogue.writing() as transaction:
@@ -148,7 +145,7 @@ async def run_import(
                 progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
                 await steps.create(client, one)
                 await asyncio.to_thread(describe, one)
-            if has_fundings and one.unfinished and (funds_maker or one.plan.spares):
+            if one.unfinished and (funds_maker or one.plan.spares):
                 await fund(client, one)
             await steps.finish(client, one)
         except BaseException:
@@ -156,13 +153,6 @@ async def run_import(
             raise
 
     await each(add, enumerate(planned.listings, start=1), _EVENTS_AT_ONCE)
-
-
-def _require_tournaments(file: MarketsFile, status: StatusRecord) -> None:
-    spares = [spare for event in file.events for spare in event.spares]
-    if spares and status.rules_version < since.ELIMINATIONS:
-        rules = f"rules {since.ELIMINATIONS}"
-        raise spares[0].place.error("spare", f"it needs {rules}: run `quorumbook upgrade`")
 
 
 async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:
@@ -185,13 +175,6 @@ async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:
         for listing in listings
         if listing.event is None and (number := others.get(name_key(listing.plan.name)))
     ]
-
-
-def require_movable_markets(file: MarketsFile, status: StatusRecord) -> None:
-    """Raise MarketsFileError if a file has matches, and a creator could not close them."""
-    if file.matches and status.rules_version < since.MOVABLE_MARKETS:
-        rules = f"rules {since.MOVABLE_MARKETS}"
-        raise MarketsFileError(f"[[matches]] needs {rules}: run `quorumbook config {rules}`")
 
 
 async def check_terms(client: Client, markets: list[MarketPlan], status: StatusRecord) -> None:

@@ -27,13 +27,11 @@ from quorumbook.cluster.services.markets.safeguards import (
     with_safeguards,
 )
 from quorumbook.cluster.services.markets.texts import add_texts, planned_entry, show_repair
-from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-RULES_WITH_DELAY: Final = since.TAKER_DELAY
 SURVEYED_AT_ONCE: Final = 16
 """Events of a file, and markets of each. The two multiply, and a query whose confirmation stands
 behind thousands of others runs out of time."""
@@ -240,9 +238,7 @@ async def _finish(client: Client, number: int, market: MarketPlan, *, opens: boo
     status = await client.queries.status(linearizable=True)
     delay_ns = market.taker_delay_ns(status.stamp_ns)
     least_seconds = status.limits[Limit.CHALLENGE_SECONDS]
-    # An upgraded exchange that runs a shipped file must go on listing under its old rules.
-    has_delays = status.rules_version >= RULES_WITH_DELAY
-    if has_delays and await client.queries.taker_delay(number) != delay_ns:
+    if await client.queries.taker_delay(number) != delay_ns:
         await client.admin.set_taker_delay(number, delay_ns)
     await _set_minimums(client, number, market)
     await client.admin.set_market_terms(

@@ -21,12 +21,12 @@ from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.output.error_hints import advised
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
-from quorumbook.cluster.runtime.venue.roles import require_rules
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.cluster.services.markets import listing as steps
 from quorumbook.cluster.services.markets.changed_markets import hold_back_changed
 from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
-from quorumbook.cluster.services.markets.importing import check_terms, require_movable_markets
+from quorumbook.cluster.services.markets.importing import check_terms
 from quorumbook.cluster.services.markets.ladder_periods import LadderPeriods, verify_ladder
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
@@ -166,12 +166,11 @@ class Scheduler(Collector):
         while True:
             try:
                 async with self._connect() as client:
-                    await require_rules(client, "a series")
+                    await require_known_rules(client.queries)
                     await refuse_edited_rules(client, self._file, catalogue)
                     for number in await shut_unserved(client, self._file):
                         _log.warning("market_stays_shut", market=number, reason=_NOT_IN_FILE)
-                    rules = (await client.queries.status()).rules_version
-                for note in subsidy_warnings(self._file, (), rules):
+                for note in subsidy_warnings(self._file):
                     _log.warning("markets_file_note", note=note)
             except DatabaseError:
                 catalogue = None
@@ -187,7 +186,6 @@ class Scheduler(Collector):
         subject = f"cluster, for {matches.table.name}"
 
         async def work(client: Client) -> None:
-            require_movable_markets(self._file, await client.queries.status())
             self._cluster_id = client.cluster_id
             await matches.round(client)
             self._troubles.pop(subject, None)
@@ -220,7 +218,6 @@ class Scheduler(Collector):
 
     async def round(self, client: Client) -> None:
         """Create what is due in each series. Raises ClientError, DeploymentError."""
-        await require_rules(client, "a series")
         self._cluster_id = client.cluster_id
         for schedule in self._schedules:
             subject = f"series {schedule.series.name}"
@@ -237,8 +234,7 @@ class Scheduler(Collector):
     async def _advance(self, client: Client, schedule: Schedule) -> None:
         series, now_ns = schedule.series, time.time_ns()
         if series.terms.taker_delay_ns and not schedule.delayed_after_ns:
-            has_delays = (await client.queries.status()).rules_version >= steps.RULES_WITH_DELAY
-            schedule.delayed_after_ns = now_ns + series.ahead_ns if has_delays else 0
+            schedule.delayed_after_ns = now_ns + series.ahead_ns
         await self._count_missed(client, schedule, now_ns)
         schedule.broken = ""
         for start_ns in series.starts(now_ns, now_ns + series.lead_ns + series.ahead_ns):

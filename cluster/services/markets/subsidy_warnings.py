@@ -1,27 +1,14 @@
 """Warns of markets in which traders can take the maker's subsidy with little risk."""
 
-import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from quorumbook.cluster.services.markets.file import MarketsFile
-from quorumbook.cluster.services.markets.listing import RULES_WITH_DELAY
-from quorumbook.cluster.services.markets.model import MarketPlan
 from quorumbook.cluster.services.markets.sports.odds_rules import OtherRulesError
 from quorumbook.cluster.services.markets.sports.table import Matches
 
 
-def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan], rules: int) -> Iterator[str]:
-    """Yield warnings for a file's templates and its new rows, on an exchange with these rules."""
-    now_ns = time.time_ns()
-    delays = [(market.place, market.taker_delay_ns(now_ns)) for market in new]
-    delays += [(series.place, series.terms.taker_delay_ns) for series in file.series]
-    delays += [(table.place, table.terms.taker_delay_ns) for table in file.matches]
-    for place, delay_ns in delays:
-        if delay_ns and rules < RULES_WITH_DELAY:
-            yield (
-                f"{place.of('taker_delay')}: markets get NO delay until you run `quorumbook config "
-                f"rules {RULES_WITH_DELAY}`"
-            )
+def subsidy_warnings(file: MarketsFile) -> Iterator[str]:
+    """Yield warnings for a file's tables of matches."""
     for table in file.matches:
         if table.terms.liquidity and (warning := _of_matches(table)):
             yield f"{table.place.of('liquidity')}: {warning}"

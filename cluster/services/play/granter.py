@@ -35,6 +35,7 @@ from quorumbook.cluster.runtime.service.source import Source
 from quorumbook.cluster.runtime.service.steps import watched_step
 from quorumbook.cluster.runtime.venue.deposits import open_account
 from quorumbook.cluster.runtime.venue.play_money import play_currency
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.cluster.services.play.moderation.actions import ACTIONS
 from quorumbook.cluster.services.play.moderation.announcer import Announcer
 from quorumbook.cluster.services.play.moderation.jobs import run_requests
@@ -136,6 +137,7 @@ class Granter:
         elif session.leader is not None and not self._status.failure:
             return
         self._status.failure = self._status.failure or "no node leads"
+        await require_known_rules(self._client.queries)
         await self._require_play_money()
 
     async def _require_play_money(self) -> None:

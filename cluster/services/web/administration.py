@@ -26,7 +26,6 @@ from quorumbook.cluster.runtime.local.own_key import own_key_file
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import find_access, read, trade
 from quorumbook.cluster.runtime.venue.market_rules import change_terms
-from quorumbook.cluster.runtime.venue.roles import has_rules
 from quorumbook.cluster.services.web.admission.terms import Acceptance, find_acceptances
 from quorumbook.cluster.services.web.adoption import adopt, read_subjects
 from quorumbook.cluster.services.web.installation import (
@@ -200,8 +199,7 @@ def describe(
     """
 
     async def record_rules(client: Client) -> None:
-        if await has_rules(client):
-            await change_terms(client, number, rules=changes["rules"])
+        await change_terms(client, number, rules=changes["rules"])
 
     settings = find_settings(data)
     address = settings.database if settings else catalogue_address(data)

@@ -19,10 +19,8 @@ from quorumbook.cluster.services.web.fairness.shares import Shares
 from quorumbook.cluster.services.web.login.tables import slot_of
 from quorumbook.cluster.services.web.venue.exchange import Exchange
 from quorumbook.cluster.services.web.views.order_tags import tag_of
-from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 
-FIRST_RULES: Final = since.HEARTBEATS
 _SAME_MS: Final = 500
 """A heartbeat that follows another one this soon costs no work."""
 PROMISED_MS: Final = 10_000

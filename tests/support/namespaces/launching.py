@@ -230,10 +230,10 @@ def shares_of(world: World) -> list[int]:
     return [alice["yes_free"], bob["no_free"]]
 
 
-def sign_next_release(team: Team, python: str = sys.executable) -> None:
+def sign_next_release(team: Team) -> None:
     """Let two operators sign this checkout's code, and give every machine the file."""
     shutil.rmtree(team.outside / "source")
-    commit_release(team.outside / "source", "2", python=python)
+    commit_release(team.outside / "source", "2")
     for number in [one for one in OPERATORS if one in team.machines][:2]:
         team.type(number, "rm -rf source; cp -r /media/source .; cp /media/safe/*.release . || :")
         team.type(number, f"{SIGN_RELEASE}cp next.release /media/safe")

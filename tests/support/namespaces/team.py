@@ -44,8 +44,6 @@ class Team:
         self.machines: Final[dict[int, Machine]] = {}
         self.outside: Final = outside
         self.network: Final = network
-        self.preparation = ""
-        """Commands that root runs on each new machine, before the installation."""
         self._providers = providers
         self._begun: set[int] = set()
 
@@ -59,7 +57,7 @@ class Team:
         (machine.root / "etc/timing.toml").write_text(_TIMING)
         shutil.copytree(self.outside / "source", self.home(number) / "source", symlinks=True)
         home = self.home(number).relative_to(machine.root)
-        machine.run(_OWN_COMMANDS + self.preparation + _INSTALL.format(home=home))
+        machine.run(_OWN_COMMANDS + _INSTALL.format(home=home))
         data = "/var/lib/operator/exchange" if number in PEOPLE else "/var/lib/quorumbook"
         self.export(number, {"QUORUMBOOK_DATA": data, "QUORUMBOOK_RPC": self._providers})
         self.export(number, {"QUORUMBOOK_PASSPHRASE": f"the long passphrase of {number}"})

@@ -6,10 +6,7 @@ They are for the small exchange, in which SERVER has all of Debian's servers.
 import json
 import re
 import shutil
-import subprocess
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
@@ -28,40 +25,21 @@ from tests.support.namespaces.launching import (
     World,
     install,
     launch,
-    running_world,
     sign_next_release,
     upgrade_operator,
 )
-from tests.support.releases import commit_released, install_released_packages
+from tests.support.releases import commit_released
 from tests.support.waiting import wait_until
 
 DEBIANS: Final = ("caddy", "postgresql@*-main", "prometheus", "prometheus-alertmanager")
 _OF_THIS_COMPUTER: Final = ("disk", "clock", "open files", "swap")
 """The checks of `doctor` whose results depend on where the test runs."""
-_OLD_PACKAGES: Final = "/opt/old-packages"
-_NEW_PYTHON: Final = "/opt/python3.14"
-
-
-@contextmanager
-def running_old_world(folder: Path) -> Iterator[World]:
-    """Run the small exchange's world, with the Pythons of the last release and of this one."""
-    if not shutil.which("micromamba"):
-        pytest.skip("conda-forge's Python needs micromamba")
-    # Both come from registries, which the world's network cannot reach.
-    install_released_packages(packages := folder / "old-packages")
-    create = ["micromamba", "create", "-qy", "-p", str(python := folder / "python3.14")]
-    create += ["--relocate-prefix", _NEW_PYTHON]
-    subprocess.run([*create, "-c", "conda-forge", "python=3.14"], check=True)
-    with running_world(folder, (11, 12, 13, SERVER)) as world:
-        mounts = [(str(packages), _OLD_PACKAGES, False), (str(python), _NEW_PYTHON, False)]
-        world.team.network.mounts += mounts
-        yield world
 
 
 @step
 def install_last_release(world: World, *edits: tuple[str, str, str]) -> None:
-    """Install it on all machines, with Debian's Python. `commit_released` explains `edits`."""
-    install(world, commit_released(world.team.outside / "source", _OLD_PACKAGES, *edits))
+    """Install it on all machines. `commit_released` explains `edits`."""
+    install(world, commit_released(world.team.outside / "source", *edits))
 
 
 def launch_with_last_release(world: World) -> None:
@@ -74,18 +52,12 @@ def launch_with_last_release(world: World) -> None:
 
 @step
 def upgrade_all(world: World) -> None:
-    """Do the changelog's steps: install the new Python, sign, and run one command everywhere."""
+    """Sign the release, and run one command everywhere."""
     team = world.team
-    team.preparation = f"ln -s {_NEW_PYTHON}/bin/python3.14 /usr/local/bin/\n"
-    for machine in team.machines.values():
-        machine.run(team.preparation)
-    sign_next_release(team, "python3.14")
+    sign_next_release(team)
     switch(world, *world.servers)
     for number in OPERATORS:
         upgrade_operator(team, number)
-    for machine in team.machines.values():
-        where = "/opt/quorumbook/.venv/bin/python -c 'import sys; print(sys.base_prefix)'"
-        assert machine.run(where).strip() == _NEW_PYTHON
 
 
 @step

@@ -17,6 +17,7 @@ from quorumbook.client.event_types.private_events import Deposited, OrderClosed,
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.cluster.services.markets.directory import Directory, Listed
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.bookkeeping import Bookkeeper
@@ -175,6 +176,7 @@ class Maker:
 
     async def _serve(self) -> None:
         await self._client.open()
+        await require_known_rules(self._client.queries)
         # A session's commands are executed in order. After this reply, none is still on its way.
         with suppress(RejectedError):
             await self._client.orders.cancel(0, client_order_id=1)

@@ -104,7 +104,7 @@ class Quoter:
         self._queries = client.queries
         self._settings = settings
         self._not_freed: set[int] = set()
-        """Events that refuse conversions, as older rules do after an elimination."""
+        """Events that refuse conversions, as those of old vaults do after an elimination."""
         self._fundings = fundings or Fundings()
         self._memory = memory or Memory()
         self._delayed: set[int] = set()

@@ -57,7 +57,7 @@ class Case:
     window_ns: int | None = None
     """The challenge window, once the market is closed."""
     shows_holds: bool = False
-    """Whether the exchange would say so if a person had disputed, as it does from rules 4 on."""
+    """Whether the exchange would say so if a person had disputed."""
     read_ns: int = 0
     """When the source last gave `finding`."""
     found: set[bytes] = field(default_factory=set)

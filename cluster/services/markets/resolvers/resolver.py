@@ -15,6 +15,7 @@ from quorumbook.client.commands.resolving import Attestation, attested_terms
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.cluster.runtime.service.steps import watched_step
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.cluster.services.markets.directory import Directory, Listed
 from quorumbook.cluster.services.markets.edited_rules import (
     check_catalogue,
@@ -58,7 +59,6 @@ from quorumbook.cluster.services.markets.source import (
 )
 from quorumbook.cluster.services.markets.sports.match_results import MatchResults
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
-from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -159,12 +159,16 @@ class Resolver:
     async def run(self) -> None:
         """Work until cancelled."""
         tasks: dict[int, asyncio.Task[None]] = {}
+        has_known_rules = False
         async with aclosing(self._trials), asyncio.TaskGroup() as group:
             group.create_task(self._matches.run())
             while True:
                 try:
                     with watched_step("reading the markets"):
                         await self._client.open()
+                        if not has_known_rules:
+                            await require_known_rules(self._client.queries)
+                            has_known_rules = True
                         await self._directory.refresh(self._client.queries)
                     self.status.trouble = ""
                 except ClientError as error:
@@ -325,10 +329,10 @@ class Resolver:
 
     async def _note_close(self, case: Case) -> None:
         queries, number = self._client.queries, case.listed.number
-        terms, status = await queries.market_terms(number), await queries.status()
+        terms = await queries.market_terms(number)
         found = await queries.resolution(number)
-        # A dispute that exists already may be an operator's from before the switch to these
-        # rules. But who repairs a source wants it to decide.
+        # A dispute that exists already may be an operator's from before rules 4, which
+        # set no hold. But who repairs a source wants it to decide.
         is_disputed = found is not None and found.stage == ResolutionStage.DISPUTED
         # The exchange itself disputes outcomes that contradict each other, and sets no hold.
         is_unclear = bool(case.listed.event_record.exclusive) and not case.shares_reading
@@ -337,7 +341,7 @@ class Resolver:
             await self._matches.note_close(case)
         elif is_disputed and not repair_text(case.rule.source):
             is_unclear = True
-        case.shows_holds = status.rules_version >= since.OPERATORS_HOLD_DISPUTES and not is_unclear
+        case.shows_holds = not is_unclear
         case.window_ns = (terms.challenge_seconds if terms else 0) * NANOSECONDS_PER_SECOND
         case.tries = 0
 
@@ -463,11 +467,9 @@ class Resolver:
 
     async def _attest(self, case: Case, finding: Finding, turn: int) -> None:
         number, cluster_id = case.listed.number, self._client.cluster_id
-        queries, terms = self._client.queries, b""
-        if (await queries.status()).rules_version >= since.ATTESTED_TERMS:
-            sold = await queries.market_terms(number)
-            event = await queries.event(case.listed.event_number)
-            terms = attested_terms(case.listed.record, sold, event) if sold and event else b""
+        sold = await self._client.queries.market_terms(number)
+        event = await self._client.queries.event(case.listed.event_number)
+        terms = attested_terms(case.listed.record, sold, event) if sold and event else b""
         signed = Attestation(
             self._key, cluster_id, number, finding.price, finding.evidence, turn, terms=terms
         )

@@ -24,7 +24,6 @@ from quorumbook.node.wallet.registration import NO_VAULT
 
 _OWN_KEY_DAYS: Final = 3_650
 _WHY_NOT_APPROVED: Final = {
-    Code.UNKNOWN_COMMAND: "approvals need rules 3: quorumbook config rules 3",
     Code.INSUFFICIENT_FUNDS: "the account has less free cash than the subaccount is to get",
 }
 

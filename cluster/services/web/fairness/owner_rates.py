@@ -10,10 +10,8 @@ from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
-from quorumbook.node.domain import since
 from quorumbook.node.domain.limits import Limit
 
-FIRST_RULES: Final = since.RATE_FACTORS
 _READ_SECONDS: Final = 3.0
 _TIERS: Final = {
     b"Elite": 600,
@@ -49,8 +47,7 @@ class OwnerRates:
         refill, cost = status.limits[Limit.RATE_REFILL], status.limits[Limit.RATE_COST_PLACE]
         tokens = Rate(refill, status.limits[Limit.RATE_BURST])
         self._of_exchange = tokens.times(1 / cost) if refill and cost else Rate(math.inf, math.inf)
-        if status.rules_version >= FIRST_RULES:
-            self._shares.set_factors(await self._queries.rate_factors(linearizable=False))
+        self._shares.set_factors(await self._queries.rate_factors(linearizable=False))
 
     def orders_of(self, share: Share) -> Rate:
         """Return the rate of new orders that both the exchange and this process allow an owner."""

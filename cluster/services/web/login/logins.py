@@ -95,11 +95,6 @@ class Logins:
         self._accepted_changes = 0
         self.streams: Final = StreamWatch(self._check_streams)
 
-    @property
-    def makes_seals(self) -> bool:
-        """Return whether what a wallet's signature gives is sealed."""
-        return self._owners.rules_version >= seals.RULES or self._owners.requires_signatures
-
     async def identify(
         self, headers: Mapping[bytes, bytes], method: str, target: bytes, body: bytes, peer: str
     ) -> Caller:
@@ -165,9 +160,7 @@ class Logins:
             await self._permissions.add(LOGINS, login)
         except ConstraintError as error:
             raise used from error
-        token = self._unsealed_token(name)
-        if self.makes_seals:
-            token = self._before_seal(name) + self._seal_of(login)
+        token = self._before_seal(name) + self._seal_of(login)
         caller = await self.of_cookie({b"cookie": f"{COOKIE}={token}".encode()})
         if not caller.session:
             raise used  # It has ended, and a restored database has forgotten it.
@@ -394,7 +387,7 @@ class Logins:
                 self._unused.note_use(key)
 
     def _unsealed_token(self, name: str) -> str:
-        """Return the token of a login under older rules. No token is stored."""
+        """Return the token of a login from before rules 4, which may still be stored."""
         return name + self._derive("login token", name)[:48]
 
     def _before_seal(self, name: str) -> str:

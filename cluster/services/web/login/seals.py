@@ -10,8 +10,6 @@ from typing import Final
 from quorumbook.cluster.services.web.login.server_key import ServerKey
 from quorumbook.cluster.services.web.login.tables import ApiKey, Login
 
-RULES: Final = 4
-"""From these rules on, new rows are sealed. Before, processes that know no seals may still run."""
 _DIGITS: Final = 16
 """Of a key's seal, and of the random part before it."""
 

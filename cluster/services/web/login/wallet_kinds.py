@@ -11,7 +11,6 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.catalogue import key_wallets
 from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
 from quorumbook.cluster.services.web.venue.owners import Owners
-from quorumbook.node.domain import since
 
 EMPTY_KEPT_MS: Final = 30 * 86_400_000
 """How long after its last login a wallet without an account is remembered."""
@@ -25,9 +24,7 @@ async def has_key(store: Store, client: Client, address: bytes, account: int) ->
         return True
     if not account:
         return False
-    rules = (await client.queries.status()).rules_version
-    keys = await client.queries.keys(account) if rules >= since.REGISTERED_KEYS else []
-    approvals = await client.queries.approvals(account) if rules >= since.APPROVALS else []
+    keys, approvals = await client.queries.keys(account), await client.queries.approvals(account)
     approved = {one.key for one in approvals}
     others = [one for one in keys if one.number not in approved]
     if any(one.rights for one in others):  # Only a wallet's key can register one.

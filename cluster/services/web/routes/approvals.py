@@ -37,8 +37,6 @@ from quorumbook.cluster.services.web.trading.approvals import (
     approval_in,
     approvals_of,
     end_slot,
-    has_approvals,
-    require_approvals,
 )
 from quorumbook.cluster.services.web.venue.account_worth import Worth, worth_of
 from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
@@ -50,7 +48,6 @@ from quorumbook.cluster.services.web.views.approval_views import (
     Tightening,
     approval_view,
 )
-from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import APPROVE_SIZE, MAX_SLOT, REGISTER_OWNER
 from quorumbook.node.wallet.approval import read_approval
@@ -62,7 +59,7 @@ _DIGITS: Final = 2 * (APPROVE_SIZE - REGISTER_OWNER)
 
 
 class Approvals(msgspec.Struct, frozen=True):
-    """`available`: the exchange's rules have approvals. `required`: no order runs without one."""
+    """`available` is always true. `required`: no order runs without one."""
 
     available: bool
     required: bool
@@ -98,8 +95,6 @@ class RefusedAttempts(msgspec.Struct, frozen=True):
 @operations.get("/v1/approvals", Access.READ)
 async def list_approvals(call: Call) -> Approvals:
     """List the approvals of the account. A key with a budget of its own sees only that one."""
-    if not await has_approvals(call):
-        return Approvals(available=False, required=False, data=[])
     found, is_protected = await asyncio.gather(approvals_of(call), _is_protected(call))
     views = await _views(call, found, is_protected=is_protected)
     return Approvals(available=True, required=is_protected, data=views)
@@ -137,7 +132,6 @@ async def submit_approval(call: Call, body: SignedApproval) -> Approval:
 
     After a contract wallet's transaction, it is refused until the nodes have seen that.
     """
-    await require_approvals(call)
     approval = read_approval(bytes(REGISTER_OWNER) + bytes.fromhex(body.approval))
     grant = approval.grant
     if (grant.owner, grant.public_key) != (await owner_of(call), call.services.broker):
@@ -235,14 +229,12 @@ async def _views(call: Call, found: list[ApprovalRecord], *, is_protected: bool)
     services = call.services
     subaccounts = {one.account for one in found if one.has_own_account}
     worth = await worth_of(services.exchange.client.queries, subaccounts)
-    spares_owners = await services.exchange.has_rules(since.AGENTS_KEEP_TO_OWN_ORDERS)
     views = []
     for one in found:
         keys = await services.logins.keys_of(one.account)
         names = [KeyName(key.id, key.label) for key in keys if key.slot == one.slot]
         money = _subaccount(one, worth[one.account]) if one.has_own_account else None
-        terms = {"is_protected": is_protected, "spares_owners": spares_owners}
-        views.append(approval_view(one, services.broker, money, names, **terms))
+        views.append(approval_view(one, services.broker, money, names, is_protected=is_protected))
     return views
 
 

@@ -27,7 +27,6 @@ from quorumbook.cluster.services.web.serving.operations import (
     require_wallet,
 )
 from quorumbook.cluster.services.web.trading.acting import act_once, require_admission
-from quorumbook.cluster.services.web.trading.approvals import require_approvals
 from quorumbook.cluster.services.web.venue.forwarded_login import ForwardedLogin
 from quorumbook.cluster.services.web.venue.vault_queue import OwnWithdrawals
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
@@ -345,7 +344,6 @@ async def _require_not_frozen(call: Call) -> None:
 
 async def _withdraw_as_approved(call: Call, amount: int) -> Withdrawn:
     require_wallet(call.caller)
-    await require_approvals(call)
     accounts = call.services.exchange.client.accounts
     reply = await act_once(
         call, lambda _: accounts.request_withdrawal(amount, account=call.account), "withdraw"

@@ -75,7 +75,7 @@ class Quoted(msgspec.Struct, frozen=True):
 class HeartbeatTaken(msgspec.Struct, frozen=True):
     """The next heartbeat must arrive within `timeout_ms`.
 
-    Since rules 7, `first` says that no timeout was running. If you have sent heartbeats before,
+    `first` says that no timeout was running. If you have sent heartbeats before,
     this one came too late, and their orders are gone.
     """
 

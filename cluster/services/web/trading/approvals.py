@@ -1,33 +1,16 @@
 """Finds the approvals that a caller may see, and ends them."""
 
 from functools import partial
-from typing import Final
 
 from quorumbook.client import RejectedError
 from quorumbook.client.record_types.owner_records import ApprovalRecord
-from quorumbook.cluster.services.web.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.http.problems import not_found
 from quorumbook.cluster.services.web.serving.operations import Call
-from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
-
-FIRST_RULES: Final = since.APPROVALS
-
-
-async def has_approvals(call: Call) -> bool:
-    """Return whether the exchange's rules have approvals."""
-    return await call.services.exchange.has_rules(FIRST_RULES)
-
-
-async def require_approvals(call: Call) -> None:
-    """Raise Problem unless the exchange's rules have approvals."""
-    if not await has_approvals(call):
-        message = "approvals need rules 3: the operator runs `quorumbook config rules 3`"
-        raise Problem(409, "rules_too_old", message)
 
 
 async def approvals_of(call: Call) -> list[ApprovalRecord]:
     """Return the approvals of the caller's account; for a key with a budget, only its own."""
-    await require_approvals(call)
     services, slot = call.services, call.caller.slot
     found = await services.exchange.client.queries.approvals(call.account)
     if slot:

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from quorumbook.client import RejectedError
-from quorumbook.cluster.services.web.heartbeats import FIRST_RULES
 from quorumbook.cluster.services.web.http.problems import Problem, invalid, problem_of
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
 from quorumbook.cluster.services.web.views.order_tags import endless_expiry
@@ -34,13 +33,11 @@ def under_heartbeats(call: Call, order: OrderTerms) -> OrderTerms:
 
 async def require_deadline(call: Call) -> None:
     """Call `Heartbeats.require_deadline` for the caller's key. Raises ClientError, Problem."""
-    await require_rules(call, FIRST_RULES, "heartbeats")
     await call.services.heartbeats.require_deadline(call.caller.key, call.account)
 
 
 async def take_heartbeat(call: Call) -> bool:
     """Call `Heartbeats.take` for the caller's key. Raises ClientError, Problem."""
-    await require_rules(call, FIRST_RULES, "heartbeats")
     try:
         return await call.services.heartbeats.take(_key(call), call.account)
     except RejectedError as error:
@@ -49,13 +46,6 @@ async def take_heartbeat(call: Call) -> bool:
             problem.message = f"this heartbeat has not kept all your orders: {problem.message}"
             raise problem from error
     return True
-
-
-async def require_rules(call: Call, rules: int, what: str) -> None:
-    """Raise Problem if the exchange has older trading rules."""
-    if not await call.services.exchange.has_rules(rules):
-        message = f"{what} need rules {rules}: the operator runs `quorumbook config rules {rules}`"
-        raise Problem(409, "rules_too_old", message)
 
 
 def _key(call: Call) -> str:

@@ -8,11 +8,9 @@ from typing import TYPE_CHECKING
 from quorumbook.client import QuoteLeg, RejectedError, Reply
 from quorumbook.cluster.services.web.http.problems import Problem, problem_of
 from quorumbook.cluster.services.web.trading.acting import act
-from quorumbook.cluster.services.web.trading.heartbeat_orders import require_rules
 from quorumbook.cluster.services.web.trading.placing import answer_without_sending
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
 from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
-from quorumbook.node.domain import since
 
 if TYPE_CHECKING:
     from quorumbook.cluster.services.web.serving.operations import Call
@@ -54,8 +52,7 @@ async def place_quote(
 
 
 async def _send(call: Call, orders: Sequence[OrderTerms], replaced: Sequence[int]) -> Reply:
-    if expiry_ns := orders[0].expiry_ns:
-        await require_rules(call, since.EXPIRING_QUOTES, "quotes with an expiry or heartbeats")
+    expiry_ns = orders[0].expiry_ns
     legs = [
         QuoteLeg(
             market=one.market,

@@ -36,7 +36,6 @@ class Exchange:
         self._other_clients = asyncio.Semaphore(OTHER_CLIENTS_MAX)
         self._oldest_command = 0, 0
         self._seconds_waited = 0
-        self._rules = 0
         self._remembered_ids = 0
         self._limit_read_at = float("-inf")
 
@@ -101,12 +100,6 @@ class Exchange:
     def orders_in(self, slot: int) -> OrderEntry:
         """Return the commands for accounts under the approvals in a slot. Routes use `act`."""
         return self.client.orders.in_slot(slot) if slot else self.client.orders
-
-    async def has_rules(self, version: int) -> bool:
-        """Return whether these rules, or newer ones, are in force."""
-        if self._rules < version:
-            self._rules = (await self.client.queries.status(linearizable=True)).rules_version
-        return self._rules >= version
 
     async def trade[Result](self, command: Callable[[], Awaitable[Result]]) -> Result:
         """Return the reply to a command; it is sent again if the session was over before."""

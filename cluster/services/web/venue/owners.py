@@ -16,6 +16,7 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.transport.connection import Connection
 from quorumbook.cluster.runtime.venue.play_money import MARK_ACCOUNT, currency_in
+from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
 from quorumbook.node.protocol.messages import ACCOUNTS, VENUE
 
 WAIT_SECONDS: Final = 10.0
@@ -67,7 +68,6 @@ class Owners:
         """The cluster's ID; empty until a node has answered."""
         self.play_currency = ""
         """The name of the play money that the first account marks, once that is known."""
-        self.rules_version = 0
         self.readings = 0
         """How many connections the accounts were read from. Each may have had another log."""
         self.restored: Final = asyncio.Event()
@@ -170,6 +170,7 @@ class Owners:
         connection = await self._reader.connected()
         if (await self._queries.status()).log_index < self._log_index:
             return
+        await require_known_rules(self._queries)  # Without the accounts, no order is accepted.
         await self._two_nodes.are_needed(self._log_index)
         stream = await self._reader.subscribe(VENUE, 0)  # First: nobody is missed between the two.
         try:
@@ -233,7 +234,6 @@ class Owners:
             self.restored.set()  # The process starts again, and forgets what it was told.
         if status is None or not connection.is_open:
             return False
-        self.rules_version = status.rules_version
         self._log_index = max(self._log_index, status.log_index)
         self._confirmed_at = asked_at
         self._confirmed.set()

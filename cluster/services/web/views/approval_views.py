@@ -146,7 +146,6 @@ def approval_view(
     keys: list[KeyName],
     *,
     is_protected: bool,
-    spares_owners: bool = False,
 ) -> Approval:
     """Return an approval as the server with the key `broker` shows it."""
     return Approval(
@@ -166,7 +165,7 @@ def approval_view(
         expires_at=one.expiry_ns // _MS,
         subaccount=subaccount,
         keys=keys,
-        spares_owner=spares_owners and one.slot > 0,
+        spares_owner=one.slot > 0,
     )
 
 

@@ -2734,7 +2734,7 @@ export interface components {
      * HeartbeatTaken
      * @description The next heartbeat must arrive within `timeout_ms`.
      *
-     *     Since rules 7, `first` says that no timeout was running. If you have sent heartbeats before,
+     *     `first` says that no timeout was running. If you have sent heartbeats before,
      *     this one came too late, and their orders are gone.
      */
     HeartbeatTaken: {
@@ -3497,7 +3497,7 @@ export interface components {
     };
     /**
      * Approvals
-     * @description `available`: the exchange's rules have approvals. `required`: no order runs without one.
+     * @description `available` is always true. `required`: no order runs without one.
      */
     Approvals: {
       available: boolean;

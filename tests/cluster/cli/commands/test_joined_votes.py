@@ -40,7 +40,7 @@ Who wins the race?,Tortoise,yes,in 30d,
 def exchange(folder: Path) -> Iterator[Terminal]:
     terminal, file = Terminal(folder / "cluster"), folder / "markets.csv"
     file.write_text(MARKETS)
-    options = ("--rules", "8", "--profile", "dev", "--base-port", str(free_base_port()))
+    options = ("--profile", "dev", "--base-port", str(free_base_port()))
     try:
         terminal("up", "--protect", "--markets", str(file), "--detach", *options)
         yield terminal
@@ -50,19 +50,9 @@ def exchange(folder: Path) -> Iterator[Terminal]:
 
 
 @pytest.fixture(scope="module")
-def refusal_and_exchange(
-    tmp_path_factory: pytest.TempPathFactory,
-) -> Iterator[tuple[tuple[str, list[object]], Terminal]]:
-    """Yield what `event close` says under rules 8 and the votes after it; then rules 9 apply."""
-    with exchange(tmp_path_factory.mktemp("joined")) as qb:
-        refusal = qb("event", "close", "1", code=1), qb("votes", "list")["votes"]
-        joined(qb, "config", "rules", "9")
-        yield refusal, qb
-
-
-@pytest.fixture
-def qb(refusal_and_exchange: tuple[object, Terminal]) -> Terminal:
-    return refusal_and_exchange[1]
+def qb(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
+    with exchange(tmp_path_factory.mktemp("joined")) as terminal:
+        yield terminal
 
 
 def joined(qb: Terminal, *words: str) -> None:
@@ -74,15 +64,6 @@ def joined(qb: Terminal, *words: str) -> None:
 def results(qb: Terminal, *markets: int) -> list[tuple[str, int]]:
     shown = (qb("resolution", "show", str(market)) for market in markets)
     return [(result["stage"], result["price"]) for result in shown]
-
-
-def test_older_rules_refuse_several_markets_before_the_first_vote(
-    refusal_and_exchange: tuple[tuple[str, list[object]], Terminal],
-) -> None:
-    message, votes = refusal_and_exchange[0]
-    assert "3 separate votes" in message
-    assert "`quorumbook upgrade`" in " ".join(message.split())
-    assert votes == []
 
 
 def test_joined_close_and_correction_reach_every_market(qb: Terminal) -> None:

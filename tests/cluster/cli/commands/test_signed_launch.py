@@ -82,7 +82,7 @@ def test_later_switch_keeps_the_quorum_and_grant_all_takes_a_vote(qb: Terminal) 
 
 @pytest.mark.parametrize(
     ("options", "reason"),
-    [(("--rules", "3"), "not in the range 8<="), (("--chain", "none"), "needs a vault")],
+    [(("--rules", "3"), "not in the range 9<="), (("--chain", "none"), "needs a vault")],
 )
 def test_options_that_cannot_give_signed_commands_start_nothing(
     qb: Terminal, options: tuple[str, ...], reason: str

@@ -1,4 +1,4 @@
-"""An exchange that `create --url` of the last release has made can still be restored."""
+"""An exchange that `create --url` of 0.8.0 has made can still be restored."""
 
 import os
 import shutil
@@ -22,7 +22,7 @@ from quorumbook.cluster.runtime.local.processes import await_leader, stop_all
 from quorumbook.cluster.runtime.local.settings_files import write_settings
 from quorumbook.cluster.runtime.local.side_processes import start, stop_side_processes
 from quorumbook.cluster.services.web.settings import load_settings
-from tests.support.releases import unpack_released
+from tests.support.releases import FORMAT_8, unpack_released
 from tests.support.terminal import Terminal
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
@@ -39,7 +39,7 @@ class Lost(NamedTuple):
 
 
 def create(data: Path, source: Path, *options: str) -> Terminal:
-    """Let the last release write the folders of all machines."""
+    """Let 0.8.0 write the folders of all machines."""
     words = [sys.executable, "-m", "quorumbook.cluster", "create", "--data", str(data), *options]
     words += [f"--host={host}" for host in NODES]
     words += ["--web", WEB, "--url", "https://trade.example", "--profile", "dev"]
@@ -67,7 +67,7 @@ def running_nodes(operator: Terminal) -> Iterator[None]:
 
 @pytest.fixture(scope="module")
 def source(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    unpack_released(folder := tmp_path_factory.mktemp("released"), ":!tests", ":!docs")
+    unpack_released(folder := tmp_path_factory.mktemp("released"), FORMAT_8, ":!tests", ":!docs")
     return folder
 
 
@@ -116,7 +116,7 @@ def test_it_goes_on_as_an_exchange_of_one_machine(lost: Lost, tmp_path: Path) ->
         new.invoke(["down", "--data", str(new.data)])
 
 
-def test_it_is_restored_into_the_folders_that_the_last_release_writes_for_new_servers(
+def test_it_is_restored_into_the_folders_that_the_old_release_writes_for_new_servers(
     lost: Lost, source: Path, tmp_path: Path
 ) -> None:
     new = create(tmp_path / "new", source, "--secrets", str(lost.safe))

@@ -38,7 +38,7 @@ def test_page_gives_an_existing_exchange_no_chain() -> None:
     ("options", "reason"),
     [
         ("real --play", "--play does not go with --kind real"),
-        ("real --rules 7", "7 is not in the range 8<="),
+        ("real --rules 7", "7 is not in the range 9<="),
         ("real --chain none", "--kind real needs a vault"),
         ("play --chain dev", "--kind play runs without a chain"),
         ("trial --protect", "--protect does not go with --kind trial"),

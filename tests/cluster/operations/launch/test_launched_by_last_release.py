@@ -1,10 +1,10 @@
-"""An exchange that the last release has launched can use `apply`, and needs no first operator."""
+"""An exchange that 0.8.0 has launched can use `apply`, and needs no first operator."""
 
 import os
 import shutil
 import subprocess
 import sys
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import pytest
@@ -19,6 +19,9 @@ from quorumbook.cluster.releases.readable import require_readable
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.key_transfer import export_keys, install_keys
 from quorumbook.cluster.runtime.local.status import poll_status
+from quorumbook.cluster.runtime.output.failure import VotesMissingError
+from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES, switch_rules
 from quorumbook.config.sealed_files import is_sealed
 from tests.cluster.operations.launch.changes import (
     BLOCKING,
@@ -31,7 +34,7 @@ from tests.cluster.operations.launch.changes import (
     web_settings,
 )
 from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
-from tests.support.releases import unpack_released
+from tests.support.releases import FORMAT_8, unpack_released
 from tests.support.settlement.development_chain import Development
 from tests.support.waiting import wait_until
 
@@ -49,8 +52,8 @@ with contextlib.ExitStack() as ending:
 
 
 def launch_with_old_code(founders: Founders, source: Path) -> None:
-    """Replace the founders' files by those of an exchange that the last release has launched."""
-    unpack_released(source)
+    """Replace the founders' files by those of an exchange that 0.8.0 has launched."""
+    unpack_released(source, FORMAT_8)
     for name in founders.keys:
         shutil.rmtree(founders.folder / name)
     words = [sys.executable, "-c", _LAUNCH, str(founders.folder), founders.chain.url]
@@ -72,13 +75,19 @@ def test_upgraded_exchange_applies_a_change_and_replaces_a_machine(
         assert "web.toml: access.unknown_country\n" in founders.screens[web]
         write_operator_safe(data, founders.person("ana"))
         assert is_sealed(data / "authority/authority.pem")
-        require_readable(data)
         node = founders.machines[NODES[0]]
         install_keys(open_deployment(node.data), encode(export_keys(open_deployment(data), 1)))
         start_reporters(founders, ending)
         wait_until(
             lambda: all(one and one.leader for one in poll_status(open_deployment(data)).values())
         )
+
+        with suppress(VotesMissingError):
+            trade(founders.folder / "ben", lambda client: switch_rules(client, OLDEST_RULES))
+        trade(data, lambda client: switch_rules(client, OLDEST_RULES))
+        nodes = open_deployment(data)
+        wait_until(lambda: all(one.rules.current > 8 for one in poll_status(nodes).values()))
+        require_readable(data)
 
         agree(founders, changed(founders, BLOCKING))
         assert sync(founders) == ["access"]  # The local setting stays, and raises an alert.

@@ -25,13 +25,13 @@ from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration
 
-OLD_RULES = 7
+OLD_RULES = 9
 QUESTION = "been restarted with this release?"
 
 
 @pytest.fixture
 def cluster(tmp_path: Path) -> Iterator[Terminal]:
-    """Yield a cluster with the rules of 0.7.0."""
+    """Yield a cluster with the rules of 0.9.0."""
     with running_cluster(tmp_path / "cluster", rules=OLD_RULES) as terminal:
         yield terminal
 

@@ -53,7 +53,7 @@ def old(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Old]:
     folder = tmp_path_factory.mktemp("upgrade")
     cluster = Old(folder / "data", install(folder / "old"))
     try:
-        create_deployment(cluster.data, Plan(3, free_base_port(), "default", rules=1))
+        create_deployment(cluster.data, Plan(3, free_base_port(), "default", rules=9))
         cluster.run("up", "--detach", "--history")
         cluster("account", "create", "alice", "--deposit", "100")
         yield cluster

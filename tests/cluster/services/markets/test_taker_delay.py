@@ -58,10 +58,10 @@ def test_short_series_with_a_maker_has_a_delay_by_default(
     assert series.terms.taker_delay_ns == delay_ms * 1_000_000
 
 
-def test_missing_odds_and_old_rules_are_named() -> None:
-    old, odds = subsidy_warnings(read_markets_file(EXAMPLES / "esports.toml"), (), 4)
-    assert ("config rules 5" in old, "no starting odds" in odds) == (True, True)
-    assert not list(subsidy_warnings(read_markets_file(EXAMPLES / "crypto.toml"), (), 5))
+def test_missing_odds_are_named() -> None:
+    (odds,) = subsidy_warnings(read_markets_file(EXAMPLES / "esports.toml"))
+    assert "no starting odds" in odds
+    assert not list(subsidy_warnings(read_markets_file(EXAMPLES / "crypto.toml")))
 
 
 @pytest.mark.integration

@@ -10,8 +10,6 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.demo.load.demonstration import free_base_port
-from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import stop_all
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
@@ -35,40 +33,11 @@ def exchange(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Venue]:
     yield from launched(tmp_path_factory.mktemp("maker") / "cluster")
 
 
-@pytest.fixture
-def older(tmp_path: Path) -> Iterator[Venue]:
-    create_deployment(tmp_path / "cluster", Plan(3, free_base_port(), "dev", rules=6))
-    yield from launched(tmp_path / "cluster", "--chain", "dev")
-
-
 def place(bot: Browser, market: int, count: int, **terms: Any) -> int:
     """Send a batch, and return how many of its orders were accepted."""
     order = {"market": market, "side": "buy", "outcome": "yes", "price": "0.1", "shares": "10"}
     results = bot("POST", "/v1/orders/batch", {"orders": [order | terms] * count}).json["results"]
     return sum(one["status"] == "accepted" for one in results)
-
-
-def test_heartbeats_are_refused_under_rules_6_and_work_after_the_switch(older: Venue) -> None:
-    bot = new_program(older.trader())
-    order = {
-        "market": older.market,
-        "side": "buy",
-        "outcome": "yes",
-        "price": "0.1",
-        "shares": "10",
-    }
-    for answer in (
-        bot("POST", "/v1/heartbeats"),
-        bot("POST", "/v1/orders", order | {"heartbeat": True}),
-        bot("POST", "/v1/orders/batch", {"orders": [order | {"heartbeat": True}] * 2}),
-    ):
-        assert (answer.status, answer.json["code"]) == (409, "rules_too_old")
-    assert Program(older)("POST", "/heartbeats").json["code"] == "rules_too_old"
-    assert not bot("GET", "/v1/orders").json["data"]
-
-    older.terminal("config", "rules", "7")
-    wait_until(lambda: bot("POST", "/v1/heartbeats").status == 200)
-    assert place(bot, older.market, 2, heartbeat=True) == 2
 
 
 def test_exchange_ends_orders_whose_web_process_died_before_any_heartbeat(

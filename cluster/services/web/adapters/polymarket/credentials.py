@@ -74,9 +74,7 @@ async def create_credentials(services: Services, login: Login) -> Credentials:
     """Return a new key. Raises Problem without an account."""
     account = await _account_of(services, login)
     label, logins = f"{_LABEL}{login.nonce}", services.logins
-    found, _ = await logins.create_key(
-        account, label, Access.READ, (), 0, is_sealed=logins.makes_seals
-    )
+    found, _ = await logins.create_key(account, label, Access.READ, (), 0, is_sealed=True)
     return _shown(services, found)
 
 
