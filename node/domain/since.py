@@ -143,5 +143,9 @@ FILLS_NAME_THE_LIMIT: Final = 9
 """ORDER_FILLED has the order's limit, which no other event has if the order fills at once."""
 
 # Rules 10
+CLOSED_POOLS_HAVE_DATES: Final = 10
+"""A frozen vault pays a market that has closed before its first batch after 30 days, not 395."""
+FIRST_TRADES_LOWER_SHARES: Final = 10
+"""An outcome's first trade lowers its fallback price at once, in favour of untraded outcomes."""
 SIGNED_RESULTS_HALT: Final = 10
 """A market whose result is signed or proposed does not trade, whoever or whatever would open it."""

@@ -149,7 +149,7 @@ FALLBACK: Final = 41
 """The trades from which a market's fallback price follows. The record number is the market's."""
 FALLBACK_MARKET: Final = 0  # i32
 FALLBACK_START: Final = 4  # i32
-FALLBACK_ESTABLISHED: Final = 8  # i32
+FALLBACK_FLAGS: Final = 8  # i32
 FALLBACK_DUE: Final = 12  # i32
 FALLBACK_PUBLISHED: Final = 16  # i64
 FALLBACK_VALUE: Final = 24  # i64

@@ -13,6 +13,8 @@ from quorumbook.node.engine.records.pages import Page, Record
 NO_FALLBACK: Final[i64] = -1
 """In place of a fallback price. In a piece's 16 bits, it reads as 65,535."""
 SEVERAL_PAIRS: Final[i64] = -1
+ESTABLISHED: Final[i64] = 1
+UNTRADED: Final[i64] = 2
 MOST_LOTS: Final[i64] = 1 << 46
 """Above it, both sums are halved, so that the value fits into 64 bits."""
 
@@ -36,6 +38,8 @@ class Fallback(Record):
         self.pair: i64 = 0
         # Whether the first period is over.
         self.is_established: bool = False
+        # Whether it is an outcome that has not traded, although its pool's first period is over.
+        self.is_untraded: bool = False
         # Whether the next piece names the pool's prices that have changed.
         self.is_due: bool = False
         self.page: Page | None = None
@@ -66,7 +70,8 @@ class Fallback(Record):
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""
         write_pair(out, self.market, self.start)
-        write_pair(out, 1 if self.is_established else 0, 1 if self.is_due else 0)
+        flags = (ESTABLISHED if self.is_established else 0) | (UNTRADED if self.is_untraded else 0)
+        write_pair(out, flags, 1 if self.is_due else 0)
         write_i64_le(out, self.published)
         write_i64_le(out, self.value)
         write_i64_le(out, self.lots)

@@ -236,7 +236,7 @@ def build_payload(state: State, vault: Vault, *, pays: bool) -> bytes:
             most_paid = room_for_payments(state, vault, gas, size)
         amounts = pay_withdrawals(state, most_paid)
     write_withdrawals(out, amounts)
-    write_new_dates(out, postponed, state.stamp_ns, is_last=len(fallbacks) == 0)
+    write_new_dates(out, postponed, state, is_last=len(fallbacks) == 0)
     write_fallbacks(out, fallbacks)
     return out.getvalue()
 

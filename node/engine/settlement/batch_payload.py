@@ -12,6 +12,7 @@ from typing import Final
 from librt.strings import BytesWriter, write_i16_be, write_i32_be, write_i64_be
 from mypy_extensions import i16, i32, i64
 
+from quorumbook.node.domain import since
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.vault_account import PAID, PositionChange, VaultAccount
@@ -79,35 +80,50 @@ def write_pools(out: BytesWriter, firsts: list[Market], state: State) -> None:
     write_count(out, len(firsts))
     for first in sorted(firsts, key=number_of):
         markets = first.pool()
-        write_date(out, legs_of(state, first) if first.is_parlay else markets, state.stamp_ns)
+        write_date(out, first, state)
         write_count(out, len(markets))
         for market in markets:
             write_i32_be(out, i32(market.number))
 
 
 def legs_of(state: State, market: Market) -> list[Market]:
-    """Return the legs that give a parlay its date; none if one of them may trade for ever."""
+    """Return the legs of a parlay that have no result."""
     parlay = state.parlays.get(market.number)
     assert parlay is not None
     legs: list[Market] = []
     for place in parlay.open_legs():
         leg = state.market(parlay.leg_market(place))
-        if leg is not None and leg.is_alive:
-            if leg.times is None or leg.times.closes_at == 0:
-                return []
+        if leg is not None:
             legs.append(leg)
     return legs
 
 
-def write_date(out: BytesWriter, markets: list[Market], stamp_ns: i64) -> None:
-    """Append the time in seconds at which the last market of a pool closes."""
+def closing_time(state: State, first: Market) -> i64:
+    """Return when the last market of a pool, or the last leg of a parlay, closes; 0 for never."""
+    markets = legs_of(state, first) if first.is_parlay else first.pool()
     closes_at: i64 = 0
+    closed_at: i64 = 0
+    may_trade = False
     for market in markets:
-        if market.times is not None:
-            closes_at = max(closes_at, market.times.closes_at)
-    resolve_by = closes_at // NANOSECONDS_PER_SECOND  # Rounds down.
+        own: i64 = 0 if market.times is None else market.times.closes_at
+        if first.is_parlay and market.is_alive and own == 0:
+            return 0
+        closes_at = max(closes_at, own)
+        # A placeholder stays when its event closes on time, but it cannot trade without a name.
+        may_trade = may_trade or (market.is_alive and market.is_named)
+        if market.terms is not None:
+            closed_at = max(closed_at, market.terms.closed_at)
+    if closes_at != 0 or may_trade or state.rules_version < since.CLOSED_POOLS_HAVE_DATES:
+        return closes_at
+    # Closing deletes a market's times. A parlay whose legs all have results has none either.
+    return closed_at if closed_at != 0 else state.stamp_ns
+
+
+def write_date(out: BytesWriter, first: Market, state: State) -> None:
+    """Append the date of the pool that is named after a market, in seconds."""
+    resolve_by = closing_time(state, first) // NANOSECONDS_PER_SECOND  # Rounds down.
     if resolve_by == 0:
-        resolve_by = stamp_ns // NANOSECONDS_PER_SECOND + RESOLVE_WITHIN
+        resolve_by = state.stamp_ns // NANOSECONDS_PER_SECOND + RESOLVE_WITHIN
     out.append(resolve_by >> 32)
     write_i32_be(out, i32((resolve_by & 0xFFFFFFFF) - ((resolve_by & 0x80000000) << 1)))
 
@@ -214,9 +230,7 @@ def write_withdrawals(out: BytesWriter, amounts: dict[int, int]) -> None:
         write_i64_be(out, amounts[number])
 
 
-def write_new_dates(
-    out: BytesWriter, firsts: list[Market], stamp_ns: i64, *, is_last: bool
-) -> None:
+def write_new_dates(out: BytesWriter, firsts: list[Market], state: State, *, is_last: bool) -> None:
     """Append the new dates of pools. The vault ignores those that are not later than its own.
 
     An empty section is left out if it `is_last`: version 1 of the vault has no such section.
@@ -227,7 +241,7 @@ def write_new_dates(
     write_count(out, len(still_open))
     for first in sorted(still_open, key=number_of):
         write_i32_be(out, i32(first.number))
-        write_date(out, first.pool(), stamp_ns)
+        write_date(out, first, state)
 
 
 def write_fallbacks(out: BytesWriter, prices: dict[int, int]) -> None:

@@ -8,6 +8,9 @@ period began. A period does not end while only the same two owners trade.
 So neither two owners, nor all trades within `PERIOD_NS`, move an established price by more than
 three steps: from one edge of the present period's range to the other, and one step in the next.
 That holds between results. When an outcome loses, the others' earlier moves are scaled up, too.
+
+An outcome that has not traded has no price, only a share of what the others leave. Its first trade
+may lower that share at once, but only in favour of other such outcomes.
 """
 
 from __future__ import annotations
@@ -16,6 +19,7 @@ from typing import Final
 
 from mypy_extensions import i64
 
+from quorumbook.node.domain import since
 from quorumbook.node.domain.terms import PROPOSED
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 from quorumbook.node.engine.records.fallback import NO_FALLBACK, SEVERAL_PAIRS
@@ -50,6 +54,42 @@ def count_trade(
     own = vault.fallback_of(market)
     state.touch(own.page)
     own.add_trade(value, lots)
+    if own.is_untraded:
+        own.is_untraded = False
+        lower_share(state, vault, market, own.average())
+
+
+def lower_share(state: State, vault: Vault, market: Market, price: i64) -> None:
+    """Lower an outcome's share to the price of its first trade, if others can take the surplus.
+
+    Every owner has the same position in all untraded outcomes, so moving a share between them
+    changes no payout. The last one keeps its share: the vault scales all prices up to 1 USDC, so a
+    single trade with oneself could otherwise raise every established price.
+    """
+    markets = open_markets(market)
+    trading = without_proposal(markets)
+    takers = [place for place in trading if vault.fallback_of(markets[place]).is_untraded]
+    if any(markets[place].is_named for place in takers):
+        takers = [place for place in takers if markets[place].is_named]
+    own = markets.index(market)
+    if len(takers) == 0 or own not in trading:
+        return
+    starts = base_prices(vault, markets)
+    # The trade reflects the pending proposals, which the starts do not.
+    total: i64 = sum([starts[place] for place in trading])
+    left = left_by_results(markets)
+    start: i64 = starts[own]
+    if price * total >= start * left:
+        return
+    lowered = price * total // left  # Rounds down.
+    starts[own] = lowered
+    parts = divide(start - lowered, [1] * len(takers))
+    for index in range(len(takers)):
+        starts[takers[index]] += parts[index]
+    for place in range(len(markets)):
+        fallback = vault.fallback_of(markets[place])
+        state.touch(fallback.page)
+        fallback.start = starts[place]
 
 
 def establish_before_result(state: State, market: Market) -> None:
@@ -82,11 +122,18 @@ def restart_averages(state: State, vault: Vault, market: Market) -> None:
         prices = divide(sum(before), prices) if is_scaled_down else before
     for index in range(len(trading)):
         starts[trading[index]] = prices[index]
+    period = vault.fallback_of(market.first_of_pool())
+    notes_untraded = (
+        state.rules_version >= since.FIRST_TRADES_LOWER_SHARES
+        and market.event.is_exclusive
+        and not period.is_established
+    )
     for place in range(len(markets)):
         own = vault.fallback_of(markets[place])
         state.touch(own.page)
+        if notes_untraded:
+            own.is_untraded = own.lots == 0
         own.restart(starts[place])
-    period = vault.fallback_of(market.first_of_pool())
     state.touch(period.page)
     period.is_established = True
 
