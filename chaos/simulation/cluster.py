@@ -99,6 +99,7 @@ class Cluster(World):
             versions=versions,
         )
         self.converged = False
+        self._started_at_ns: dict[int, int] = {}
         self.invariants = [invariant(self) for invariant in invariants]
         for one in self.invariants:
             for occasion, look in one.list_checks():
@@ -275,6 +276,7 @@ class Cluster(World):
         """Observe a new node."""
         node = host.node
         assert node is not None
+        self._started_at_ns[host.number] = self.scheduler.now_ns
         self.trace(4, host.number, host.lives)
         self.note(host.lane, "start", f"starts for the {host.lives}. time")
         attach_probes(self, host, node)
@@ -313,13 +315,14 @@ class Cluster(World):
 
         The time starts again with each settled batch that was sealed before: a backlog may be long.
         Each new chunk of those and of the open batch, which can have a hundred, adds a little time.
+        It stands still while a node must wait for old elections to end.
         """
         waited, vault = 0.0, self.replay.venue.state.vault
         final, sealed = (vault.final, vault.sequence) if vault is not None else (0, 0)
         chunks = self.settlement.published_chunks if self.settlement else 0
         while self.violation is None and waited < most_seconds + self.announced_wait_seconds:
             self.run(0.05)
-            waited += 0.05
+            waited += 0 if self._must_await_elections() else 0.05
             if vault is not None and final < min(vault.final, sealed):
                 waited, final = 0.0, vault.final
             published = self.settlement.published_chunks if self.settlement else 0
@@ -334,6 +337,22 @@ class Cluster(World):
             if is_idle and settled and self.agree():
                 self.converged = True
                 return
+
+    def _must_await_elections(self) -> bool:
+        """Return whether a node that has lost its disk still may not ask for its recovery.
+
+        A voter that is gone might be a candidate who counts a lost vote: see `RecoveryMode`.
+        """
+        running = {number: host.node for number, host in self.hosts.items() if host.node}
+        if running.keys() >= set(self.lists.current.voters):
+            return False
+        timing = self.setting.timing
+        wait_ns = round((2 * timing.election_most + timing.longest_election) * 1e9)
+        return any(
+            node.replica.recovering
+            and self.scheduler.now_ns < self._started_at_ns[number] + wait_ns
+            for number, node in running.items()
+        )
 
     def agree(self) -> bool:
         """Return whether all nodes have applied the same, with nothing left to do.

@@ -1,6 +1,7 @@
 """Simulated clusters whose members change. `test_mutants` shows which bugs these runs catch."""
 
 from collections.abc import Iterator
+from typing import Any
 
 import pytest
 import structlog
@@ -9,12 +10,13 @@ from quorumbook.chaos.report.run_report import RunReport, merge
 from quorumbook.chaos.report.section import sections
 from quorumbook.chaos.simulation import quiet_logs, seed_run
 from quorumbook.chaos.simulation.campaign import Tally
-from quorumbook.chaos.simulation.cluster import Cluster
+from quorumbook.chaos.simulation.cluster import REST_SECONDS, Cluster
 from quorumbook.chaos.simulation.faults.registry import MEMBER_CHANGES
 from quorumbook.chaos.simulation.invariants.members import OneVoterAtATime
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
 from quorumbook.chaos.simulation.seed_run import Case, SeedResult, run_case
 from quorumbook.node.consensus.raft.member_changes import MemberChanges
+from quorumbook.node.consensus.raft.recovery_mode import RecoveryMode
 
 pytestmark = pytest.mark.integration
 
@@ -104,3 +106,26 @@ def test_list_before_a_commit_in_the_leaders_term_loses_a_committed_entry(
     monkeypatch.setattr(MemberChanges, "_has_committed_in_term", lambda _changes: True)
 
     assert run_case(Case(0, script="rival-lists")).invariant == "leaders know all"
+
+
+def test_run_waits_for_a_recovering_node_as_long_as_that_must_wait() -> None:
+    """A voter is gone for good, and its successor loses its disk, so it awaits old elections."""
+    seen: list[Cluster] = []
+
+    result = run_case(Case(7_900_064, 5), on_cluster=seen.append)
+
+    assert result.held, f"{result.invariant}: {result.what}"
+    (cluster,) = seen
+    assert cluster.scheduler.now_ns - cluster.healed_at_ns > REST_SECONDS * 1e9
+
+
+def test_node_that_waits_longer_than_it_must_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    start = RecoveryMode.__init__
+
+    def start_slowly(mode: RecoveryMode, *arguments: Any, **keywords: Any) -> None:
+        start(mode, *arguments, **keywords)
+        mode._elections_end_at += REST_SECONDS + 1
+
+    monkeypatch.setattr(RecoveryMode, "__init__", start_slowly)
+
+    assert run_case(Case(7_900_064, 5)).invariant == "changes end"
