@@ -32,6 +32,7 @@ from quorumbook.node.huge_pages import use_huge_pages
 from quorumbook.node.machine import EXIT_FAILED
 from quorumbook.node.passing_errors import EXIT_TRY_AGAIN, WaitLimitError, is_passing
 from quorumbook.node.protocol.signature_cases import misjudged_cases
+from quorumbook.node.python_version import why_python_leaks
 from quorumbook.node.runtime import Runtime
 from quorumbook.node.stop_signals import stopping_with
 from quorumbook.node.storage.data_directory import DataDirectory
@@ -65,6 +66,9 @@ def main(arguments: list[str] | None = None) -> int:
         config = load_node(given.config)
     except ConfigError as error:
         print(error, file=sys.stderr)
+        return _EXIT_CONFIG
+    if reason := why_python_leaks():
+        print(reason, file=sys.stderr)
         return _EXIT_CONFIG
     if cases := misjudged_cases():
         advice = "install PyNaCl from its wheel"

@@ -24,6 +24,7 @@ from quorumbook.config import ConfigError
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.entries import NEWEST_RULES
+from quorumbook.node.python_version import why_python_leaks
 
 WITH_MIGRATIONS: Final = {
     "client.history": "activity parlays proposals revenue schema source totals",
@@ -38,8 +39,10 @@ WITH_MIGRATIONS: Final = {
 
 
 def require_readable(data: Path) -> None:
-    """Raise DeploymentError or ConfigError if settings, rules or tables are unsuitable."""
+    """Raise DeploymentError or ConfigError if Python, settings, rules or tables are unsuitable."""
     deployment = open_deployment(data)
+    if deployment.numbers_here() and (reason := why_python_leaks()):
+        raise DeploymentError(reason)
     for file in data.glob("settler-*/settler.toml"):
         load_settler(file)
     for file in data.glob("web-*/web.toml"):

@@ -16,6 +16,7 @@ from opentelemetry.sdk.util.instrumentation import InstrumentationScope
 from opentelemetry.trace import Link, SpanContext, SpanKind, Status, StatusCode, TraceFlags
 
 from quorumbook.config.outgoing.blocking import within
+from quorumbook.config.outgoing.certificates import system_bundle
 from quorumbook.config.outgoing.messages import SECONDS, without_addresses
 from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.node.telemetry.otlp import BREAK_SECONDS, SERVER, Attributes, Span
@@ -76,11 +77,13 @@ class OpenTelemetrySender:
 
 
 class _Session(requests.Session):
-    """Gives the exporter's requests our choice of proxies, and a limit on their whole time."""
+    """Gives the exporter's requests our proxies and authorities, and a limit on their time."""
 
     def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:  # noqa: ANN401 - the library's signature
         proxy = usable_proxy_of(request.url or "")
         options["proxies"] = {"all": proxy} if proxy else {}
+        if options.get("verify") is True:  # The library would trust only a list of its own.
+            options["verify"] = system_bundle() or True
         send = super().send
         try:
             return within(options.get("timeout") or SECONDS, lambda: send(request, **options))

@@ -12,7 +12,7 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from quorumbook.cluster.runtime.local.certificates import make_authority, make_client_port
-from quorumbook.config.outgoing import asynchronous, blocking, retries
+from quorumbook.config.outgoing import asynchronous, blocking, certificates, retries
 from quorumbook.config.outgoing.course import Course
 from quorumbook.config.outgoing.messages import Answer, Failure, Request, RequestError, Retry, shown
 from quorumbook.config.outgoing.proxies import proxy_of
@@ -177,6 +177,24 @@ def test_private_authority_is_trusted_once_a_variable_names_it(
         assert failure_of(fetch, request) is Failure.CERTIFICATE
         monkeypatch.setenv(variable, str(authority))
         assert fetch(request).content == b"ok"
+
+
+def test_systems_list_of_authorities_replaces_that_of_python(
+    fetch: Fetch, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    signer, own, bundle = make_authority(), tmp_path / "own.pem", tmp_path / "bundle.crt"
+    own.write_bytes(make_client_port(signer, "127.0.0.1"))
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(own)
+    for name in ("SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setattr(certificates, "_SYSTEM_BUNDLES", (str(bundle),))
+    with web_server(answers(), tls=tls) as server:
+        request = Request(f"https://127.0.0.1:{server.port}/")
+        assert failure_of(fetch, request) is Failure.CERTIFICATE
+        bundle.write_bytes(signer.certificate.public_bytes(Encoding.PEM))
+        assert fetch(request).content == b"ok"
+    assert len(certificates.tls_context().get_ca_certs()) == 1  # A removed one counts no longer.
 
 
 def test_only_the_server_of_an_address_is_shown() -> None:

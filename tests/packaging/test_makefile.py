@@ -108,12 +108,15 @@ def test_without_a_supported_python_make_says_how_to_get_one(checkout: Path) -> 
     assert "export PATH=~/python3.14/bin:$PATH" in errors
 
 
-def test_environment_with_another_python_is_refused_and_kept(checkout: Path) -> None:
+@pytest.mark.parametrize("version", [(3, 11), (3, 14, 4), (3, 15, 0)])
+def test_environment_with_another_python_is_refused_and_kept(
+    checkout: Path, version: tuple[int, ...]
+) -> None:
     programs = checkout / ".venv" / "bin"
     programs.mkdir(parents=True)
     (programs / "pip").touch()
     (programs / "python").write_text(
-        f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = (3, 11); $2" "$3"\n'
+        f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = {version}; $2" "$3"\n'
     )
     (programs / "python").chmod(0o700)
 

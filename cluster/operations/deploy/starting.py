@@ -50,6 +50,7 @@ from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import agree
 from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES, switch_rules
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.node.python_version import why_python_leaks
 
 
 class Started(NamedTuple):
@@ -163,6 +164,8 @@ def _start(
     All nodes but `spare` must start. On any other failure or signal, stop the processes that were
     started, and delete the files of a chain without a vault.
     """
+    if numbers and (reason := why_python_leaks()):
+        raise DeploymentError(reason)
     wish = beside.description.settlement
     beside.check(deployment)
     folders, before = settlement_folders(deployment.root), found(deployment.root, ["*"])

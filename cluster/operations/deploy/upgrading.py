@@ -22,6 +22,7 @@ from quorumbook.cluster.runtime.local.same_state import NodeFailedError, await_s
 from quorumbook.cluster.runtime.local.status import NodeStatus, poll_status
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.runtime.venue.trading_rules import rules_in_force, too_old_to_upgrade
+from quorumbook.node.python_version import why_python_leaks
 
 _FIRST_RULES: Final = 1
 
@@ -237,7 +238,9 @@ class Upgrade:
             raise DeploymentError(reason)
 
     def _require_readable(self) -> None:
-        """Raise DeploymentError if the program that runs here cannot use a node's settings."""
+        """Raise DeploymentError if the program that runs here cannot run the nodes."""
+        if reason := why_python_leaks():
+            raise DeploymentError(reason)
         here = self._deployment.numbers_here()
         reasons = [why for number, why in self._deployment.unreadable().items() if number in here]
         if reasons:

@@ -16,6 +16,7 @@ from tempfile import TemporaryFile
 from typing import IO, Final
 
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.operations.deploy.programs import NODE
 from quorumbook.cluster.operations.launch.waiting import FixedTextError
 from quorumbook.cluster.operations.machines.database_roles import (
     OWNER,
@@ -25,12 +26,14 @@ from quorumbook.cluster.operations.machines.database_roles import (
 from quorumbook.cluster.operations.machines.local_server import LocalServer, find_server
 from quorumbook.cluster.operations.machines.server_settings import translation_unit
 from quorumbook.cluster.operations.machines.users import acting_as
+from quorumbook.cluster.operations.public_file.change_plans import program_in
 from quorumbook.cluster.operations.public_file.exchange_file import FILE, Hosts, read_exchange
 from quorumbook.cluster.operations.public_file.file_checks import BACKUPS_FOLDER
 from quorumbook.cluster.runtime.local.secret_files import make_folder
 from quorumbook.cluster.runtime.local.settings_files import read_values
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.durable_files import write_whole
+from quorumbook.node.python_version import why_python_leaks
 
 HOST: Final = "host"
 KEPT: Final = "secrets.json"
@@ -103,6 +106,8 @@ class Machine:
         if missing := [one for one in wanted if not (self.root / _SERVERS[one]).exists()]:
             raise FixedTextError(f"this machine needs: apt install {' '.join(missing)}")
         self.check_python(Path(sys.base_prefix))
+        if NODE.name in map(program_in, parts) and (reason := why_python_leaks()):
+            raise FixedTextError(reason)
 
     def check_python(self, folder: Path) -> None:
         """Raise RefusedError if the programs' users could not run the Python in a folder."""

@@ -13,6 +13,7 @@ from typing import Any, Final, NamedTuple
 
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.history.publisher import BrokerSetupError
+from quorumbook.config.outgoing.certificates import new_tls_context
 from quorumbook.config.outgoing.proxies import THIS_MACHINE
 
 try:
@@ -64,6 +65,8 @@ class NatsConnection:
         addresses = [one.strip() for one in servers.split(",")]
         async with self.errors_named():
             try:
+                # For a server that asks for TLS. As an argument, it would demand TLS of every one.
+                self.client.options["tls"] = new_tls_context()
                 await self.client.connect(
                     addresses,
                     name="quorumbook history",
@@ -136,7 +139,11 @@ def _tls(options: NatsOptions, addresses: list[str]) -> dict[str, Any]:
     if not (options.authorities or options.certificate or any(map(_sends_secret_away, addresses))):
         return {}
     try:
-        context = ssl.create_default_context(cafile=options.authorities)
+        context = (
+            ssl.create_default_context(cafile=options.authorities)
+            if options.authorities
+            else new_tls_context()
+        )
         if options.certificate:
             context.load_cert_chain(options.certificate, options.key, password="")
     except OSError as error:
