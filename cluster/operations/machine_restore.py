@@ -60,6 +60,7 @@ _TAKEN: Final = (
     RECORD,
     "accepted-markets",
     webhook_settings.KEY,
+    webhook_settings.SETTINGS,  # It has the addresses that came from variables.
     f"{webhook_settings.FOLDER}/queues.db*",
 )
 _OF_THE_OLD_FOLDER: Final = ("nodes", "status", "authorities")

@@ -127,6 +127,24 @@ def skip(receiver: str, event_id: str, *, data: Path) -> Result:
     return Result(fields, f"{receiver} will not get this event: {event.body.decode()}")
 
 
+@command.command("resume")
+@click.argument("receiver")
+@data_option
+@prints_result
+def resume(receiver: str, *, data: Path) -> Result:
+    """Try RECEIVER again now, after it has answered 410 or asked for a long pause.
+
+    Example: quorumbook webhooks resume backend
+    """
+    from quorumbook.cluster.services.webhooks import queues
+
+    with _queues(data, read_only=False) as transaction:
+        _receiver(data, receiver)
+        event = queues.resume(transaction, receiver)
+    fields = {"receiver": receiver, "waiting": event.length}
+    return Result(fields, f"{receiver} is tried again now, beginning with {event.id}")
+
+
 def _receiver(data: Path, name: str) -> Receiver:
     receivers = load_webhooks(data).receivers if (data / SETTINGS).exists() else {}
     if name not in receivers:

@@ -40,6 +40,7 @@ from quorumbook.cluster.operations.deploy.saved_file import (
 from quorumbook.cluster.operations.deploy.settlement import settlement_names
 from quorumbook.cluster.operations.deploy.starter import NotStartedError, await_programs
 from quorumbook.cluster.operations.deploy.web import remember_generated
+from quorumbook.cluster.operations.deploy.webhooks import secret_addresses
 from quorumbook.cluster.operations.public_file.exchange_file import FILE, ExchangeFile
 from quorumbook.cluster.operations.public_file.named_files import paths_in, read_named_files
 from quorumbook.cluster.runtime.local.deployment import Deployment, genesis_limits, holds_cluster
@@ -93,6 +94,7 @@ class Beside:
             file = with_program(file, RECORDER)  # A program that needs it has added this entry.
         if description.file and not description.is_restored:
             require_possible_house(description.file, file, markets)
+            secret_addresses(root, file)
         if is_new or description.is_restored:  # Its log has the file's limits, or later ones.
             before = structs.replace(before, limits=file.limits)
         return cls(description, before, file, named_files, markets, description.play)

@@ -22,6 +22,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     mistakes_error,
     read_exchange,
 )
+from quorumbook.cluster.operations.public_file.file_checks import errors_of_webhooks
 from quorumbook.cluster.operations.public_file.named_files import (
     mistakes_in_files,
     read_named_files,
@@ -85,7 +86,7 @@ class Description:
         file, files, asked = saved, dict[str, bytes](), self
         if self.file:
             before = None if is_new or self.is_restored else saved
-            file, files = _read_local(self.file, before, kept)
+            file, files = _read_local(self.file, before, kept, is_restored=self.is_restored)
             is_new_kind = (is_new or file.kind != saved.kind) and not self.is_restored
             asked = self._with_vault_of(file, is_new_kind=is_new_kind)
         whole = asked.completed(is_new=is_new)
@@ -239,13 +240,14 @@ def _mistakes_in_change(file: ExchangeFile, saved: ExchangeFile) -> Iterator[Mis
 
 
 def _read_local(
-    path: Path, saved: ExchangeFile | None, kept: Mapping[str, bytes]
+    path: Path, saved: ExchangeFile | None, kept: Mapping[str, bytes], *, is_restored: bool
 ) -> tuple[ExchangeFile, dict[str, bytes]]:
     """Return a file for this machine, and the files that it names. Raises DeploymentError."""
     file = read_exchange(path, is_local=True)
     files = read_named_files(path.parent, file, kept)
     if mistakes := [
         *_mistakes_in(file, files),
+        *(() if is_restored else errors_of_webhooks(file)),
         *(_mistakes_in_change(file, saved) if saved else ()),
     ]:
         raise mistakes_error(read_text(path), str(path), mistakes)

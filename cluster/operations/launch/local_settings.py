@@ -73,6 +73,7 @@ def warn_of_lost_settings(safe: Safe | None, person: Person) -> None:
 
 def _is_expected(name: str, machine: Machine, needs: Needs) -> bool:
     is_secret = any(name in process.kind.secrets for process in needs.processes)
+    is_secret |= name.startswith("addresses.")  # Those of webhooks, which `join` asks for.
     return (
         is_secret or bool(_GIVEN_AT_JOIN.fullmatch(name)) or name.startswith(machine.own_settings)
     )

@@ -63,6 +63,7 @@ from quorumbook.cluster.services.markets.resolvers.sources import (
     require_three_providers,
 )
 from quorumbook.cluster.services.markets.secret_addresses import SECRET_PREFIX, VARIABLE
+from quorumbook.cluster.services.webhooks.settings import checked_address
 
 _FILE: Final = "progress.json"
 
@@ -271,6 +272,10 @@ class Joining:
                     raise FixedTextError(f"the {process.kind.title} needs the variable {name}")
                 require_plain({name: value})
                 found[Secret(name)] = value
+        for name in (name for name in self._needs.addresses if name not in old.addresses):
+            self._person.ask_for(name, "the secret address to which these webhooks go")
+            url = self._person.environment.get(name, "").strip()
+            found[Secret(name)] = checked_address(name, url)
         return found
 
     def _sources(self) -> dict[Secret, Any]:

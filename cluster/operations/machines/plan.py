@@ -61,6 +61,7 @@ from quorumbook.cluster.operations.public_file.placement import (
 from quorumbook.cluster.runtime.local.settings_files import Values, dotted
 from quorumbook.cluster.services.backups import backup_key
 from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config import Endpoint
 
 DATABASE_CLIENT: Final = "postgresql-client"
@@ -117,6 +118,8 @@ class Needs:
     """The targets of its Prometheus."""
     passwords: list[str] = field(default_factory=list)
     """The roles in the database. The web machines make their own password."""
+    addresses: list[str] = field(default_factory=list)
+    """The variables that have the addresses of its webhooks."""
 
     @property
     def parts(self) -> list[str]:
@@ -219,6 +222,9 @@ def _add(needs: Needs, process: Process, facts: Facts) -> None:
         needs.markets = {**needs.markets, **{name: markets.files[name] for name in names}}
     if kind is WEBHOOKS:
         needs.settings |= webhook_files(file)
+        needs.addresses = webhook_settings.address_variables(file.webhooks)
+        if addresses := {name: Secret(name) for name in needs.addresses}:
+            needs.settings[webhook_settings.SETTINGS]["addresses"] = addresses
     if kind is WEB:
         needs.settings[process.settings_file] = _web_settings(facts, process)
     elif kind is SETTLER:

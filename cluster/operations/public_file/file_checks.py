@@ -26,6 +26,8 @@ from quorumbook.cluster.operations.public_file.placement import (
 )
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, genesis_limits
 from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.services.markets.secret_addresses import public
+from quorumbook.cluster.services.webhooks.settings import VARIABLE_ADVICE
 from quorumbook.node.confirmation.late_entries import share_of
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
@@ -54,6 +56,7 @@ def errors_of(file: ExchangeFile) -> Iterator[Mistake]:
         yield "base_port", f"the {PORTS} ports from here on include {taken[0]}, which is in use"
     yield from errors_of_administrators(file)
     yield from errors_of_limits(file)
+    yield from errors_of_webhooks(file)
     if file.has_real_money:
         yield from _with_real_money(file)
     if not file.has_vault:
@@ -68,6 +71,14 @@ def errors_of_administrators(file: ExchangeFile) -> Iterator[Mistake]:
             yield f"administrators.{name}", reason
         if unknown := [one for one in hosts if one not in file.hosts.all]:
             yield f"administrators.{name}", f"[hosts] does not have {', '.join(unknown)}"
+
+
+def errors_of_webhooks(file: ExchangeFile) -> Iterator[Mistake]:
+    """Yield the receivers whose path looks like a secret. A saved file with one still opens."""
+    for name, receiver in file.webhooks.get("receivers", {}).items():
+        if public(receiver["url"]) != receiver["url"]:
+            reason = f"the file is public, and this path looks like a secret. {VARIABLE_ADVICE}"
+            yield f"webhooks.receivers.{name}.url", reason
 
 
 def errors_of_limits(file: ExchangeFile) -> Iterator[Mistake]:

@@ -67,7 +67,7 @@ class Waiting(NamedTuple):
     stamp_ns: int
     body: bytes
     failure: str
-    """Why the last attempt failed; "" before the first."""
+    """Why the last attempt failed; "" before the first, and after `resume`."""
     length: int
     """Of the whole queue."""
 
@@ -124,6 +124,13 @@ def note_failure(transaction: Transaction, receiver: str, event: Waiting, failur
     )
 
 
+def resume(transaction: Transaction, receiver: str) -> Waiting:
+    """Have the first event sent now, and return it. Raises DeploymentError if none waits."""
+    event = _required_first(transaction, receiver)
+    note_failure(transaction, receiver, event, "")
+    return event
+
+
 def finish(
     transaction: Transaction, receiver: str, event: Waiting, state: str = "delivered"
 ) -> None:
@@ -140,9 +147,7 @@ def finish(
 
 def skip(transaction: Transaction, receiver: str, event_id: str) -> Waiting:
     """Take the first event out of a queue, and return it. Raises DeploymentError for another."""
-    event = first_waiting(transaction, receiver)
-    if event is None:
-        raise DeploymentError(f"no event waits for {receiver}")
+    event = _required_first(transaction, receiver)
     if event.id != event_id:
         raise DeploymentError(f"only the first event can be skipped, and that is {event.id}")
     finish(transaction, receiver, event, "skipped")
@@ -175,6 +180,12 @@ def last_kept(transaction: Transaction, receiver: str) -> tuple[str, int] | None
         (receiver, RESTORED),
     )
     return (row[0], row[1]) if row else None
+
+
+def _required_first(transaction: Transaction, receiver: str) -> Waiting:
+    if (event := first_waiting(transaction, receiver)) is None:
+        raise DeploymentError(f"no event waits for {receiver}")
+    return event
 
 
 def _last_place(transaction: Transaction, receiver: str) -> int:

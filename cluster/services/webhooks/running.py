@@ -41,8 +41,7 @@ async def run_webhooks(data: Path, history: Database, metrics: Address | None) -
             raise DeploymentError(f"another process already sends the webhooks of {folder}")
         status = WebhookStatus(settings.receivers)
         senders = [
-            Sender(name, receiver.url, secrets[name], store, status)
-            for name, receiver in settings.receivers.items()
+            Sender(name, settings, secrets[name], store, status) for name in settings.receivers
         ]
         try:
             await until_stopped(

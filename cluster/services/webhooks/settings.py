@@ -1,6 +1,8 @@
 """The folder of the webhooks, and the table [webhooks] of exchange.toml.
 
 DATA/webhooks/   webhooks.toml, which is written from that table, webhooks.key and queues.db
+
+Only its owner can read webhooks.toml, because it has the values of the variables.
 """
 
 import re
@@ -17,6 +19,7 @@ from urllib.parse import urlsplit
 import msgspec
 from msgspec import Meta, Struct
 
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.config.loading import convert, read
 from quorumbook.config.settler import Deposits, is_http_address
 
@@ -25,6 +28,15 @@ SETTINGS: Final = f"{FOLDER}/webhooks.toml"
 KEY: Final = f"{FOLDER}/webhooks.key"
 _NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
 _RECEIVERS_MAX: Final = 20
+_VARIABLE: Final = re.compile(r"WEBHOOK_[A-Z_]{1,24}")
+"""The prefix keeps the file's author from sending an administrator's other variables anywhere."""
+VARIABLE_ADVICE: Final = (
+    'Write the name of a variable that has the address, as in url = "WEBHOOK_BACKEND"'
+)
+_NEEDS_TLS: Final = (
+    "must begin with https://, because events show users' money. http:// is only for localhost "
+    "and the IP addresses of private networks"
+)
 
 
 class Topic(StrEnum):
@@ -46,7 +58,8 @@ class Receiver(Struct, frozen=True, forbid_unknown_fields=True):
     """One of the operator's systems."""
 
     url: str
-    """Where the events are posted. Required."""
+    """Where the events are posted, or a variable such as `WEBHOOK_BACKEND` that has a secret
+    address. Required."""
     events: Annotated[frozenset[Topic], Meta(min_length=1)] = frozenset(Topic)
     """The types of events that it gets. By default, it gets all."""
     secret_version: Annotated[int, Meta(ge=1)] = 1
@@ -54,7 +67,7 @@ class Receiver(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class WebhookSettings(Struct, frozen=True, forbid_unknown_fields=True):
-    """What the sender reads. It has no secret."""
+    """What the sender reads."""
 
     receivers: dict[str, Receiver]
     """The receivers by name. Each has its own queue, secret and metrics."""
@@ -64,11 +77,36 @@ class WebhookSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """It follows from the vault. The default never calls a deposit final too early."""
     since: Annotated[datetime, Meta(tz=True)] | None = None
     """Where new queues begin. By default, they get all that the history has."""
+    addresses: dict[str, str] = {}
+    """The values of the variables that receivers name. They are secrets."""
 
 
 def load_webhooks(data: Path) -> WebhookSettings:
     """Return the settings in a cluster's folder. Raises ConfigError."""
     return convert(read(data / SETTINGS), WebhookSettings, str(data / SETTINGS))
+
+
+def address_of(settings: WebhookSettings, receiver: str) -> str:
+    """Return where a receiver's events are posted. Raises DeploymentError."""
+    url = settings.receivers[receiver].url
+    return (
+        checked_address(url, settings.addresses.get(url, "")) if _VARIABLE.fullmatch(url) else url
+    )
+
+
+def address_variables(table: Mapping[str, Any]) -> list[str]:
+    """Return the variables that the table [webhooks] names."""
+    urls = {receiver["url"] for receiver in table.get("receivers", {}).values()}
+    return sorted(filter(_VARIABLE.fullmatch, urls))
+
+
+def checked_address(variable: str, url: str) -> str:
+    """Return a variable's value. Raises DeploymentError, which never repeats it."""
+    if not _is_confidential(url):
+        raise DeploymentError(
+            f"set {variable} on this machine to the receiver's address. It {_NEEDS_TLS}"
+        )
+    return url
 
 
 def generated_settings(table: Mapping[str, Any], deposits: str) -> dict[str, Any]:
@@ -98,19 +136,19 @@ def _read_receivers(tables: object) -> object:
 
 def _require_safe(url: str) -> None:
     """Raise ValueError without the address, which may contain a password."""
-    if not (is_http_address(url) and url.isprintable() and _is_confidential(url)):
-        raise ValueError(
-            "the url must begin with https://, because events show users' money. http:// is only "
-            "for localhost and the IP addresses of private networks"
-        )
+    if _VARIABLE.fullmatch(url):
+        return
+    if not _is_confidential(url):
+        raise ValueError(f"the url {_NEEDS_TLS}. A variable's name has the form WEBHOOK_BACKEND")
     if (parts := urlsplit(url)).query or "@" in parts.netloc:
         raise ValueError(
-            "the file is public, so the url cannot have a login or a query. The receiver knows "
-            "the exchange by its signature"
+            f"the file is public, so the url cannot have a login or a query. {VARIABLE_ADVICE}"
         )
 
 
 def _is_confidential(url: str) -> bool:
+    if not (is_http_address(url) and url.isprintable()):
+        return False
     parts = urlsplit(url)
     with suppress(ValueError):
         if not ip_address(parts.hostname or "").is_global:
@@ -122,7 +160,7 @@ READERS: Final[Mapping[str, Callable[[object], object]]] = {
     **{
         field.name: partial(_read_value, field.type)
         for field in msgspec.structs.fields(WebhookSettings)
-        if field.name != "deposits"
+        if field.name not in {"deposits", "addresses"}
     },
     "receivers": _read_receivers,
 }

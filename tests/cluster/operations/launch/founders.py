@@ -132,6 +132,7 @@ class Founders:
             self.screens[name] += f"{line}\n"
 
         variables = {"QUORUMBOOK_RPC": f"{self.chain.url}/?key-of={name}"}
+        variables["WEBHOOK_CHAT"] = "https://chat.example/hidden"
         return Person(variables, tell, lambda: "a long passphrase", self.folder)
 
     def operator(self, name: str) -> Operator:

@@ -18,7 +18,7 @@ from quorumbook.cluster.operations.launch.settings import needs_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.releases.quorum import Quorum, store_quorum
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.services.webhooks.settings import KEY, SETTINGS, load_webhooks
+from quorumbook.cluster.services.webhooks.settings import KEY, SETTINGS, address_of, load_webhooks
 from quorumbook.cluster.services.webhooks.signing import read_secrets
 from tests.cluster.operations.launch import changes, changing
 from tests.cluster.operations.launch.founders import NODES, WEBS, Founders
@@ -161,7 +161,8 @@ def test_added_claimer_allows_passkeys_and_outlives_its_server(founders: Founder
 
 def test_webhooks_are_added_changed_and_ended_and_a_safe_has_their_key(founders: Founders) -> None:
     def apply(*names: str) -> None:
-        receivers = {name: {"url": f"https://{name}.example"} for name in names}
+        urls = {"backend": "https://backend.example", "chat": "WEBHOOK_CHAT"}
+        receivers = {name: {"url": urls[name]} for name in names}
         file = changing.edited(founders, webhooks={"receivers": receivers} if names else {})
         assert host in changing.change(founders, file)
 
@@ -182,6 +183,9 @@ def test_webhooks_are_added_changed_and_ended_and_a_safe_has_their_key(founders:
         apply("chat")
         assert machine.restarted == ["quorumbook-webhooks"]
         assert [*load_webhooks(machine.data).receivers] == ["chat"]
+        assert address_of(load_webhooks(machine.data), "chat") == "https://chat.example/hidden"
+        assert "hidden" not in "".join(founders.screens.values())
+        assert "local settings" not in founders.screens[host]
         assert read_secrets(machine.data, "backend", 1) == secrets
         apply()
         assert "quorumbook-webhooks" not in machine.units

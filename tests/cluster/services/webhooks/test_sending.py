@@ -5,8 +5,10 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from threading import Thread
 from typing import Any
 
 import pytest
@@ -21,7 +23,7 @@ from quorumbook.cluster.runtime.local.settings_files import write_values
 from quorumbook.cluster.services.webhooks.settings import KEY, SETTINGS
 from quorumbook.cluster.services.webhooks.signing import read_secrets, signed_headers
 from quorumbook.config.outgoing.blocking import fetch
-from quorumbook.config.outgoing.messages import Request
+from quorumbook.config.outgoing.messages import Request, RequestError
 from tests.support.commands import basic as c
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import ME, Exchange
@@ -56,7 +58,7 @@ class Site:
         self.deposit(1)
         self.confirm_until(2**62)  # No recorder runs.
 
-    def write_settings(self, **more: int) -> None:
+    def write_settings(self, **more: object) -> None:
         urls = {name: f"http://127.0.0.1:{port}/hidden" for name, port in self.ports.items()}
         receivers = {name: {"url": url, **more} for name, url in urls.items()}
         write_values(self.data / SETTINGS, {"receivers": receivers})
@@ -96,6 +98,11 @@ class Site:
 
     def queue(self, name: str) -> Any:
         return next(row for row in self.terminal("webhooks", "status") if row["receiver"] == name)
+
+    def is_serving(self) -> bool:
+        with suppress(RequestError):
+            return self.page("/readyz")[0] == 200
+        return False
 
     def page(self, path: str) -> tuple[int, str]:
         answer = fetch(Request(f"http://127.0.0.1:{self.metrics}{path}", is_internal=True))
@@ -154,6 +161,80 @@ def test_event_that_is_always_refused_waits_until_it_is_skipped(site: Site) -> N
     assert site.queue("chat")["waiting"] == 6
 
 
+def test_waiting_events_of_a_deselected_type_are_dropped(site: Site) -> None:
+    with site.receiver("backend", "user.created"):
+        with site.sender():
+            wait_until(site.is_serving)
+            wait_until(lambda: "422" in (site.queue("backend")["failure"] or ""))
+        before = len(site.received("backend"))
+        site.write_settings(events=["deposit.credited"])
+        with site.sender():
+            wait_until(lambda: site.queue("backend")["waiting"] == 0)
+    assert site.deposits_at("backend") == [1, 2, 3]
+    assert {event["type"] for event in site.received("backend")[before:]} == {"deposit.credited"}
+
+
+@contextmanager
+def answering(port: int, answers: list[tuple[int, str]]) -> Iterator[list[float]]:
+    """Give each request the next status and `Retry-After`, and then 204. Yield their times."""
+    times: list[float] = []
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            self.rfile.read(int(self.headers["content-length"]))
+            times.append(time.monotonic())
+            status, pause = answers.pop(0) if answers else (204, "")
+            self.send_response(status)
+            self.send_header("Retry-After", pause)
+            self.end_headers()
+
+    with HTTPServer(("127.0.0.1", port), Handler) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield times
+        finally:
+            server.shutdown()
+
+
+def test_busy_receiver_gets_its_pause_and_a_gone_one_waits_for_resume(site: Site) -> None:
+    with (
+        answering(site.ports["backend"], [(429, "3")]) as busy,
+        answering(site.ports["chat"], [(410, "")]) as gone,
+        site.sender(),
+    ):
+        wait_until(lambda: len(busy) == 6 + 1)
+        assert busy[1] - busy[0] >= 3
+        assert (len(gone), site.queue("chat")["waiting"]) == (1, 6)
+        assert "webhooks resume chat" in site.queue("chat")["failure"]
+
+        assert site.terminal("webhooks", "resume", "chat")["waiting"] == 6
+        wait_until(lambda: site.queue("chat")["waiting"] == 0)
+        assert "no event waits" in site.terminal("webhooks", "resume", "chat", code=1)
+
+
+@pytest.mark.parametrize(
+    ("url", "value", "reason"),
+    [
+        ("https://a.example/T1/hidden7Qx9Zk2Lm4Vb8Rt", "", "line 3, webhooks.receivers.a.url"),
+        ("https://a.example/hidden/0b9c6f1e-53d2-4c7a-9e11-6f2a8d4b7c30", "", "like a secret"),
+        ("WEBHOOK_A", "", "set WEBHOOK_A on this machine"),
+        ("WEBHOOK_A", "http://a.example/hidden", "must begin with https://"),
+        ("HOME", "", "the form WEBHOOK_BACKEND"),
+    ],
+)
+def test_secret_address_needs_a_variable(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, url: str, value: str, reason: str
+) -> None:
+    monkeypatch.setenv("WEBHOOK_A", value)
+    (file := tmp_path / "a.toml").write_text(
+        f'kind = "play"\n[webhooks.receivers.a]\nurl = "{url}"'
+    )
+    refusal = " ".join(Terminal(tmp_path / "data")("up", str(file), code=1).split())
+    assert reason in refusal
+    assert "hidden" not in refusal
+    assert not holds_cluster(tmp_path / "data")
+
+
 def test_old_and_new_secret_both_verify_after_a_rotation(site: Site) -> None:
     old = site.terminal("webhooks", "secret", "backend")["secret"]
     assert old != site.terminal("webhooks", "secret", "chat")["secret"]
@@ -197,7 +278,9 @@ def test_wrong_receiver_is_named_with_its_line(tmp_path: Path, receiver: str, re
 
 
 @pytest.mark.slow
-def test_exchange_sends_what_its_file_asks_for(tmp_path: Path) -> None:
+def test_exchange_sends_what_its_file_asks_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     terminal, file, events = Terminal(tmp_path / "data"), tmp_path / "a.toml", tmp_path / "events"
     (markets := tmp_path / "markets.csv").write_text(
         "event,market,closes,challenge\nRain?,Rain?,in 3d,1s\n"
@@ -205,7 +288,8 @@ def test_exchange_sends_what_its_file_asks_for(tmp_path: Path) -> None:
     text = f'kind = "play"\nprofile = "dev"\nbase_port = {free_base_port()}\n'
     text += "limits = { challenge_seconds = 1 }\n"
     (port,) = free_ports(1)
-    table = f'[webhooks.receivers.backend]\nurl = "http://127.0.0.1:{port}"\n'
+    table = '[webhooks.receivers.backend]\nurl = "WEBHOOK_BACKEND"\n'
+    monkeypatch.setenv("WEBHOOK_BACKEND", f"http://127.0.0.1:{port}/hidden?key=hidden")
 
     def last_event() -> Any:
         return json.loads(["{}", *events.read_text().split("\n")[:-1]][-1])
@@ -214,6 +298,7 @@ def test_exchange_sends_what_its_file_asks_for(tmp_path: Path) -> None:
     events.touch()
     try:
         assert "webhooks" in terminal("up", str(file), "--detach")["programs"]
+        monkeypatch.delenv("WEBHOOK_BACKEND")
         secret = terminal("webhooks", "secret", "backend")["secret"]
         (tmp_path / "secret").write_text(secret)
         with killed_afterwards(f"{__package__}.receiver", port, tmp_path / "secret", events):
@@ -229,6 +314,8 @@ def test_exchange_sends_what_its_file_asks_for(tmp_path: Path) -> None:
             wait_until(lambda: last_event()["type"] == "market.resolved", 120)
         for name in ("exchange.toml", SETTINGS, "webhooks/output.log"):
             assert "whsec_" not in (terminal.data / name).read_text()
+            assert ("hidden" in (terminal.data / name).read_text()) == (name == SETTINGS)
+        assert (terminal.data / SETTINGS).stat().st_mode & 0o077 == 0
 
         file.write_text(text)
         terminal("apply", str(file), "--yes")
