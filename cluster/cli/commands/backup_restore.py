@@ -63,7 +63,11 @@ class NewCluster(NamedTuple):
 @click.command("restore", short_help="restore one node, or a new cluster at a point in time")
 @click.argument("backup")
 @click.argument("target", type=click.Path(file_okay=False, path_type=Path))
-@click.option("--latest", is_flag=True, help="Make a new cluster with all that BACKUP has.")
+@click.option(
+    "--latest",
+    is_flag=True,
+    help="Make a new cluster with all that BACKUP has. With signed commands, it is --confirmed.",
+)
 @click.option("--to-index", type=click.IntRange(1), help="The same, up to this log index.")
 @click.option(
     "--to-time",
@@ -189,8 +193,9 @@ def restore_cluster(
     from quorumbook.cluster.services.backups.confirmed_log import ConfirmedLog
 
     index, time_ns, secrets, plan, file, to_confirmed = options
-    # After --unverified, only keys that were asked for are used.
-    replicas = replica_keys(file, None if choice.unverified and not to_confirmed else secrets)
+    is_latest = index is None and time_ns is None
+    # For a chosen point after --unverified, only keys that were asked for are used.
+    replicas = replica_keys(file, None if choice.unverified and not is_latest else secrets)
     if to_confirmed and not replicas:
         raise click.UsageError("--confirmed needs --replicas, or replicas.txt in --secrets")
     last_restore = restore_of(file, secrets)
@@ -198,19 +203,28 @@ def restore_cluster(
     keys = restoring.read_secrets(secrets) if secrets is not None else {}
     restoring.require_same_server_key(target, keys)
     confirmed = ConfirmedLog(store, replicas, warn, last_restore) if replicas else None
+    left_out = None
     with (
         locked(target),
         scratch_folder(scratch) as folder,
         restoring.new_cluster(target, plan) as nodes,
         Progress() as progress,
     ):
-        if confirmed is not None and to_confirmed:
+        if confirmed is not None and is_latest:
             reached = restoring.replay_confirmed(store, folder, progress, warn, confirmed)
             confirmed_index: int | None = reached.state.index
+            if confirmed.newest[0] > reached.state.index:
+                left_out = {"first": reached.state.index + 1, "last": confirmed.newest[0]}
         else:
             reached = restoring.replay_to(
                 store, folder, progress, warn, index=index, time_ns=time_ns, confirmed=confirmed
             )
+            if is_latest and reached.state.requires_signatures:
+                raise DeploymentError(
+                    "this exchange has signed commands, so only its replica keys can show which "
+                    "entries are genuine: give --replicas your replicas.txt, or --secrets. To "
+                    f"trust the whole store instead, use --to-index {reached.state.index}"
+                )
             confirmed_index = confirmed.last.log_index if confirmed else None
             if confirmed is not None:
                 restoring.refuse_contradicted(
@@ -234,6 +248,7 @@ def restore_cluster(
             "nodes": len(nodes),
             "verified": is_verified,
             "confirmed_index": confirmed_index,
+            "left_out": left_out,
             **msgspec.to_builtins(point),
         },
         f"{target}: a new cluster of {len(nodes)} nodes at log index {point.log_index} of "
@@ -242,6 +257,11 @@ def restore_cluster(
         if is_verified
         else "NOT VERIFIED: whoever could write to the backups may have forged this state.",
         *verdict(reached.state, replicas, confirmed_index),
+        *(
+            [f"If no key was stolen, --to-index {left_out['last']} restores all."]
+            if left_out
+            else ()
+        ),
         "Next, as docs/operate/bare-nodes.md explains:",
         *(f"  {number}. {step}" for number, step in enumerate(steps, 1)),
     )

@@ -11,6 +11,7 @@ from typing import Final
 
 from blake3 import blake3
 
+from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.backups.statements import statement_files, statements_in
 from quorumbook.cluster.services.backups.store import DAMAGE, Store
 from quorumbook.node.audit.past_state import PastState
@@ -52,12 +53,15 @@ class ConfirmedLog:
         """The last entry of the replay that each key has stated."""
         self._counting: list[tuple[Point, set[bytes]]] = []
         """For each stated entry, the replica keys that counted then."""
+        self.newest = 0, 0
+        """The index and the time of the last entry that any replay has met, confirmed or not."""
 
     def begin(self, state: PastState) -> bool:
         """Begin a replay; return False if too few replicas have stated its snapshot."""
         self._load(blake3(state.genesis.encode()).digest(), state.index)
         self._reached, self._counting, self.contradicted = {}, [], {}
         self._has_snapshot = bool(state.snapshot_hash)
+        self.newest = max(self.newest, (state.index, state.stamp_ns))
         if state.snapshot_hash and len(self._snapshots[state.snapshot_hash]) < WITNESSES:
             return False
         self.applied(state)
@@ -92,6 +96,7 @@ class ConfirmedLog:
     def applied(self, state: PastState) -> None:
         """Compare the replay's last entry with the statements."""
         point = Point(state.index, state.chain_digest)
+        self.newest = max(self.newest, (state.index, state.stamp_ns))
         if keys := self._points.get(point):
             self._reached.update(dict.fromkeys(keys, state.index))
             counting = {one.public_key for one in state.replica_keys if one.counts}
@@ -132,6 +137,16 @@ class ConfirmedLog:
         return (
             f"{len(self.contradicted)} of the replica keys stated another log than "
             f"{self._store.address} has, by index {min(self.contradicted.values())}"
+        )
+
+    def left_out(self, index: int) -> str:
+        """Return a sentence about the store's entries after the restored one; "" for none."""
+        last, stamp_ns = self.newest
+        if last <= index:
+            return ""
+        return (
+            f"entries {index + 1} to {last}, up to {at_text(stamp_ns)}, are LEFT OUT, because the "
+            "replicas have not confirmed them"
         )
 
     @property

@@ -129,6 +129,8 @@ def replay_confirmed(
     reached = replay_to(store, scratch, tell, warn, index=index, time_ns=None, confirmed=confirmed)
     if reached.state.chain_digest != digest:
         raise StoreError(f"{store.address} has changed meanwhile: somebody still writes there")
+    if left_out := confirmed.left_out(index):
+        warn(left_out)
     return reached
 
 

@@ -50,7 +50,7 @@ def add_real(release: Release, installed: Installed, work: Path) -> None:
         "keys": keys,
         "answers": answers,
         "nodes": replayed(installed, *sorted(data.glob("node-*"))),
-        "point": restored_point(cluster, work / "real-restored"),
+        "point": restored_point(cluster, work / "real-restored", "--secrets", data),
     }
     release.write("real", expected)
 
@@ -69,7 +69,13 @@ def check_real(release: Release, installed: Installed, work: Path, report: Repor
         check(
             "real: a store of backups restores",
             lambda: comparison.state(
-                expected["point"], restored_point(cluster, work / "real-restored")
+                expected["point"],
+                restored_point(
+                    cluster,
+                    work / "real-restored",
+                    "--to-index",
+                    str(expected["point"]["log_index"]),
+                ),
             ),
         )
         if not check("real: all programs start", lambda: cluster.start(expected["made_ns"])):

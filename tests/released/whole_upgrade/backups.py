@@ -96,7 +96,9 @@ class OldBackup:
     def _restore(self, cluster: Cluster) -> Iterator[str]:
         settings = tomllib.loads((self._safe / "node-1" / "node.toml").read_text())
         base_port = settings["members"][0]["client_port"] - _FIRST_CLIENT_PORT
-        words = ("--latest", "--secrets", self._safe, "--base-port", str(base_port), "--json")
+        # An older release's `--latest` went on to entries that no replica had confirmed yet.
+        end = ("--to-index", str(self._point["log_index"]))
+        words = (*end, "--secrets", self._safe, "--base-port", str(base_port), "--json")
         printed = cluster.installed.quorumbook(
             "backup", "restore", self._store, cluster.data, *words
         )

@@ -50,7 +50,7 @@ def verdict(state: PastState, keys: list[bytes], index: int | None) -> list[str]
         return [advice] * state.requires_signatures
     lines = [f"The replicas have confirmed the log up to index {index}."]
     if index < state.index:
-        lines.append("LATER ENTRIES ARE NOT CONFIRMED. After a theft, restore with --confirmed.")
+        lines.append("LATER ENTRIES ARE NOT CONFIRMED. After a theft, restore with --latest.")
     if any(one.public_key not in keys for one in state.replica_keys):
         lines.append(f"The exchange has replica keys that your {FILE} lacks: is it out of date?")
     return lines

@@ -103,7 +103,10 @@ def test_restored_exchange_has_the_same_money_and_settles(qb: Operators, tmp_pat
     qb("down")
 
     options = ("--latest", "--secrets", qb.data, "--base-port", qb.deployment.base_port)
-    backup_command("restore", store, new.data, *options)
+    unchecked = ("--latest", "--data", qb.data)
+    assert "give --replicas" in backup_command("restore", store, new.data, *unchecked, code=1)
+    point = backup_command("restore", store, new.data, *options)
+    assert point["log_index"] == point["confirmed_index"]
     for folder in (qb.data / "chain", *qb.data.glob("settler-*")):
         shutil.copytree(folder, new.data / folder.name, dirs_exist_ok=True)
     try:

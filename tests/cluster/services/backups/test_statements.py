@@ -97,6 +97,9 @@ def test_restore_ends_at_the_entry_that_all_three_have_stated(folder: Path) -> N
     assert result["chain_digest"] == point(25).digest.hex()
 
     result = restore(folder, "--latest")
+    assert (result["log_index"], result["left_out"]) == (25, {"first": 26, "last": 30})
+
+    result = restore(folder, "--to-index", 30)
     assert (result["log_index"], result["confirmed_index"]) == (30, 25)
 
 
@@ -135,9 +138,10 @@ def test_log_that_two_replicas_contradict_is_refused(
     node.grow(50)
     state(node, *(50, 48)[:replicas])
     back_up(node)
-    for words in (["--latest"], ["--to-index", 40]):
+    for words in (["--to-index", 50], ["--to-index", 40]):
         output = restore(folder, *words, code=replicas - 1)
         assert ("FORGED" in output) == (replicas == 2) != (folder / "new").exists()
+    assert restore(folder, "--latest")["chain_digest"] == point(25).digest.hex()
     assert restore(folder, "--to-index", 27)["chain_digest"] == point(27).digest.hex()
     assert backup_command("try", folder / "store", "--data", folder)["recorded"] == (replicas == 1)
 
@@ -152,7 +156,7 @@ def test_log_that_ends_before_all_statements_is_refused(
     back_up(node)
     state(node, 50, 50, 50)
     StatementCopy(node.folder, open_store(str(folder / "store"))).copy(49)
-    assert "confirm none of its log" in restore(folder, "--latest", code=1)
+    assert "confirm no entry" in restore(folder, "--latest", code=1)
 
 
 def test_other_keys_confirm_nothing(folder: Path) -> None:
