@@ -21,7 +21,7 @@ pytestmark = pytest.mark.soak
 def test_full_house_and_stopped_house_raise_alerts(tmp_path: Path) -> None:
     with (
         local_league(tmp_path, (0.5, 0.5), "cash = 700\nopen_parlays = 1") as league,
-        started(tmp_path, league.file, "--play", "acorns") as terminal,
+        started(tmp_path, league.file, play="acorns") as terminal,
     ):
         league.await_legs(history_address(terminal.data))
         port = MAKER.port_of(terminal.deployment.members[0].http_port - NODE.port_of(0))
@@ -47,7 +47,7 @@ def test_full_house_and_stopped_house_raise_alerts(tmp_path: Path) -> None:
 def test_league_whose_odds_disappear_raises_an_alert(tmp_path: Path) -> None:
     with (
         local_league(tmp_path, (0.5,) * 5, "cash = 700") as league,
-        started(tmp_path, league.file, "--play", "acorns") as terminal,
+        started(tmp_path, league.file, play="acorns") as terminal,
     ):
         league.await_legs(history_address(terminal.data))
         port = MAKER.port_of(terminal.deployment.members[0].http_port - NODE.port_of(0))

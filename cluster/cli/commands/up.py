@@ -35,7 +35,11 @@ from quorumbook.cluster.operations.deploy.settlement import (
     SettlementOptions,
 )
 from quorumbook.cluster.operations.deploy.starting import Started, start_exchange
-from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    LAUNCH_LIMITS,
+    read_exchange,
+    usual_window,
+)
 from quorumbook.cluster.runtime.local.deployment import (
     DEFAULT_BASE_PORT,
     Deployment,
@@ -232,6 +236,9 @@ def command(  # noqa: PLR0913 - each option is an argument
         else:
             fields["backups"] = _chosen_backups(data, fields["backups"], fields["url"])
         description = Description(plan, settlement=settlement, **fields)
+        if not file and not launch_limits:
+            limits = genesis_limits(profile, usual_window(description.nearest_kind))
+            description = replace(description, plan=replace(plan, limits=limits))
         try:
             if holds_cluster(data):
                 _say_ignored(open_deployment(data))
@@ -281,8 +288,6 @@ def _chosen_backups(data: Path, store: str, url: str) -> str:
 
 
 def _limits_of_a_launch() -> tuple[int, ...]:
-    from quorumbook.cluster.operations.public_file.exchange_file import LAUNCH_LIMITS
-
     return genesis_limits("production", LAUNCH_LIMITS)
 
 

@@ -21,6 +21,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     Mistake,
     mistakes_error,
     read_exchange,
+    usual_window,
 )
 from quorumbook.cluster.operations.public_file.file_checks import errors_of_webhooks
 from quorumbook.cluster.operations.public_file.named_files import (
@@ -76,6 +77,13 @@ class Description:
     is_restored: bool = False
     """Whether the log already has the kind and the limits that `file` names."""
 
+    @property
+    def nearest_kind(self) -> Kind:
+        """The kind that it asks for, also by other options than --kind."""
+        if self.kind or not (self.signed_commands or self.play is not None):
+            return self.kind or Kind.TRIAL
+        return Kind.REAL if self.signed_commands else Kind.PLAY
+
     def resolved(
         self, saved: ExchangeFile, kept: Mapping[str, bytes], *, is_new: bool
     ) -> tuple[Self, ExchangeFile, dict[str, bytes]]:
@@ -90,6 +98,14 @@ class Description:
             is_new_kind = (is_new or file.kind != saved.kind) and not self.is_restored
             asked = self._with_vault_of(file, is_new_kind=is_new_kind)
         whole = asked.completed(is_new=is_new)
+        # A new exchange without a file has the limits of its plan.
+        if not self.is_restored and (self.file or not is_new):
+            kind = whole.nearest_kind if file.kind == Kind.TRIAL else file.kind
+            window = usual_window(kind, None if is_new else saved)
+            file = structs.replace(file, limits=window | file.limits)
+            if is_new:
+                limits = genesis_limits(file.profile, file.limits)
+                whole = replace(whole, plan=replace(whole.plan, limits=limits))
         if whole.site:
             site, pictures = read_site(whole.site)
             files = {name: one for name, one in files.items() if not name.startswith("site.")}

@@ -5,6 +5,7 @@ from pathlib import Path
 from tomllib import TOMLDecodeError
 from typing import Final
 
+import tomlkit
 from nacl.signing import SigningKey
 
 from quorumbook.cluster.operations.deploy.kinds import Kind
@@ -40,7 +41,13 @@ from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.machines import database_roles
 from quorumbook.cluster.operations.machines.plan import login_of
 from quorumbook.cluster.operations.machines.roles import roles_text
-from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
+from quorumbook.cluster.operations.public_file.exchange_file import (
+    WINDOW,
+    ExchangeFile,
+    parse_exchange,
+    read_exchange,
+    usual_window,
+)
 from quorumbook.cluster.operations.releases import quorum
 from quorumbook.cluster.operations.releases.installed import own_release
 from quorumbook.cluster.runtime.local.deployment import (
@@ -162,7 +169,7 @@ def own_key(data: Path, file: ExchangeFile) -> tuple[str, SigningKey]:
 
 
 def completed_text(path: Path, data: Path) -> str:
-    """Return a public file. One for play money may leave out its release and its only operator."""
+    """Return a public file. One for play money may leave out its release, operator and window."""
     text, lines = read_text(path), []
     try:
         given = parse_toml(text)
@@ -173,8 +180,15 @@ def completed_text(path: Path, data: Path) -> str:
     if given.get("kind") == Kind.PLAY and "operators" not in given:
         lines.append(f'operators = {{ founder = "{public_of(ensure_key(_key_file(data)))}" }}')
     completed = "\n".join([*lines, text])
-    parse_exchange(completed, str(path), added_lines=len(lines))
-    return completed
+    file = parse_exchange(completed, str(path), added_lines=len(lines))
+    if WINDOW in file.limits:
+        return completed
+    saved = read_exchange(data / PUBLIC_FILE) if (data / PUBLIC_FILE).exists() else None
+    if not (window := usual_window(file.kind, saved)):
+        return completed
+    document = tomlkit.parse(completed)
+    document.setdefault("limits", {}).update(window)
+    return tomlkit.dumps(document)
 
 
 def require_no_exchange(data: Path) -> None:

@@ -49,6 +49,8 @@ DEFAULT_LIMITS: Final = {"challenge_seconds": 3_600, "rate_refill": 1_000}
 """They must never change, or the file of a running exchange would get another meaning."""
 LAUNCH_LIMITS: Final = DEFAULT_LIMITS | {"resume_seconds": 5}
 """The limits of the launch guide's file."""
+WINDOW: Final = "challenge_seconds"
+_USUAL_WINDOWS: Final = {PLAY: 300, REAL: DEFAULT_LIMITS[WINDOW]}
 _NAME: Final = re.compile(r"[a-z][a-z0-9-]{0,62}")
 
 
@@ -212,7 +214,8 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     limits: dict[str, int] = {}
     """The limits that `quorumbook config limits` lists.
 
-    A launch with a vault gives an hour to dispute a result and allows 100 orders a second, unless
+    A new exchange gives an hour to dispute a result, or five minutes with play money, and a trial
+    none. A launch with a vault allows 100 orders a second. That holds unless
     you write other values. On a public chain it requires `resume_seconds`, which may be 0.
     """
     alerts: dict[str, str] = {}
@@ -401,6 +404,16 @@ def parse_exchange(
         if not mistakes:
             return exchange
     raise mistakes_error(text.split("\n", added_lines)[-1], origin, mistakes)
+
+
+def usual_window(kind: str, saved: ExchangeFile | None = None) -> dict[str, int]:
+    """Return the challenge window of a file that names none, as an entry of [limits].
+
+    The exchange's `saved` file gets that entry. One of this kind that lacks it runs without a
+    window, and its operator's file must keep that meaning.
+    """
+    has_none = saved is not None and saved.kind == kind and WINDOW not in saved.limits
+    return {} if has_none or kind not in _USUAL_WINDOWS else {WINDOW: _USUAL_WINDOWS[kind]}
 
 
 def mistakes_error(text: str, origin: str, mistakes: list[Mistake]) -> DeploymentError:

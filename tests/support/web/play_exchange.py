@@ -61,6 +61,16 @@ def await_grant(browser: Browser, invitation: str = "") -> None:
     wait_until(has_joined)
 
 
+def play_file(folder: Path, currency: str) -> Path:
+    """Write the file of an exchange whose markets may have a challenge window of seconds."""
+    folder.mkdir(parents=True, exist_ok=True)
+    (file := folder / "play.toml").write_text(
+        f'kind = "play"\ncurrency = "{currency}"\nprofile = "dev"\n'
+        f"base_port = {free_base_port()}\nlimits = {{ challenge_seconds = 0 }}\n"
+    )
+    return file
+
+
 @contextmanager
 def play_exchange(folder: Path, *options: str, markets: bool = False) -> Iterator[PlayExchange]:
     """Run a new exchange in `folder`, with more options of `up`."""
@@ -69,10 +79,7 @@ def play_exchange(folder: Path, *options: str, markets: bool = False) -> Iterato
         (folder / "markets.csv").write_text(MARKETS)
         options = (*options, "--markets", str(folder / "markets.csv"))
     try:
-        terminal(
-            *("up", "--play", CURRENCY, "--profile", "dev", "--detach", *options),
-            *("--base-port", str(free_base_port())),
-        )
+        terminal("up", str(play_file(folder, CURRENCY)), "--detach", *options)
         yield PlayExchange(terminal)
     finally:
         if holds_cluster(terminal.data):

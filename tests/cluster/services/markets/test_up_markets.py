@@ -32,6 +32,7 @@ from quorumbook.cluster.services.markets.source import Simulated, parse_source
 from tests.support.paths import ROOT
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
+from tests.support.web.play_exchange import play_file
 
 pytestmark = pytest.mark.integration
 SERIES: Final = """
@@ -51,11 +52,12 @@ PATIENCE_SECONDS: Final = 120.0
 
 
 @contextmanager
-def started(folder: Path, file: Path, *more: str) -> Iterator[Terminal]:
+def started(folder: Path, file: Path, *more: str, play: str = "") -> Iterator[Terminal]:
     terminal = Terminal(folder / "data")
-    options = ("--profile", "dev", "--base-port", str(free_base_port()), *more)
+    options = ("--profile", "dev", "--base-port", str(free_base_port()))
+    described = (str(play_file(folder, play)),) if play else options
     try:
-        terminal("up", "--markets", str(file), "--detach", *options)
+        terminal("up", "--markets", str(file), "--detach", *described, *more)
         yield terminal
     finally:
         if holds_cluster(terminal.data):

@@ -142,7 +142,7 @@ def test_launched_house_keeps_its_limit_through_kills_apply_and_a_restore(
 def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> None:
     with (
         local_league(tmp_path, (0.5, 0.5), "cash = 700") as league,
-        started(tmp_path, league.file, "--play", "acorns") as terminal,
+        started(tmp_path, league.file, play="acorns") as terminal,
     ):
         league.await_legs(history_address(terminal.data))
         account = terminal("account", "create", "alice", "--deposit", "50")["account"]
@@ -167,7 +167,7 @@ def test_up_and_apply_take_the_house_from_the_public_file_as_a_launch_does(tmp_p
     with local_league(tmp_path, (0.5, 0.5), "cash = 700") as league, ExitStack() as ending:
         ending.callback(terminal.invoke, ["down", "--data", str(terminal.data)])
         text = f'kind = "play"\nprofile = "dev"\nbase_port = {free_base_port()}\n'
-        text += f'markets = "{league.file.name}"\n'
+        text += f'markets = "{league.file.name}"\nlimits.challenge_seconds = 20\n'
         file.write_text(f"{text}[parlays]\ncash = 700\nbet_payout = 5\n")
         refusal = " ".join(terminal("up", str(file), "--detach", code=1).split())
         assert "move [parlays] into exchange.toml" in refusal
