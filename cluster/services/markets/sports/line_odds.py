@@ -22,16 +22,19 @@ from quorumbook.cluster.services.markets.sports.odds_source import SIDE_KEYS, Od
 from quorumbook.cluster.services.markets.sports.polymarket_format import (
     FIRST_VERSION,
     GAME_POINTER,
+    KINDS_OF_TYPES,
     LINE_PRICES,
-    LINE_TYPES,
+    MAP_HANDICAP,
     TYPE_POINTER,
     VERSION_POINTER,
     token_pointer,
+    types_of,
 )
 
 _NUMBER: Final = re.compile(r"o?([+-]?[0-9]{1,9}(?:\.[0-9]{1,9})?)", re.IGNORECASE)
 """ESPN writes a total as "o140.5"."""
 _MAP_TITLE: Final = re.compile(r"(?:Map|Game) ([1-9]) Winner")
+_HANDICAP: Final = re.compile(r"(?:Map|Game) Handicap: (.+) \(-([0-9.]+)\) vs\.? (.+) \(\+\2\)")
 
 
 class LineOdds(NamedTuple):
@@ -85,13 +88,13 @@ class PolymarketLines:
         """Find the lines in some answers."""
         self._games: dict[str, list[tuple[str, tuple[str, ...], LineOdds]]] = defaultdict(list)
         for page in pages if odds.is_polymarket else ():
-            for kind in odds.line_kinds:
-                only = {**odds.provider.only, TYPE_POINTER: LINE_TYPES[kind]}
+            for name in types_of(odds.line_kinds):
+                only = {**odds.provider.only, TYPE_POINTER: name}
                 provider = replace(odds.provider, only=only)
                 with suppress(SourceFailedError):
                     for entry in wanted_entries(page, provider.list_pointer, provider):
                         with suppress(SourceFailedError):
-                            self._add(entry, kind, odds)
+                            self._add(entry, KINDS_OF_TYPES[name], odds)
 
     def _add(self, entry: object, kind: LineKind, odds: OddsSource) -> None:
         sides = tuple(text_at(entry, f"/outcomes/{place}") for place in (0, 1))
@@ -126,6 +129,11 @@ def _number_in(entry: object, kind: LineKind, first_side: str) -> str:
         return number
     # The field often has the wrong sign. The question names the team that must lead.
     number = f"-{number.lstrip('+-')}"
+    if text_at(entry, TYPE_POINTER) == MAP_HANDICAP:
+        # The first outcome must lead. The question may have short names, but no other order.
+        asked = _HANDICAP.fullmatch(text_at(entry, "/question"))
+        is_in_order = asked and asked[1] != text_at(entry, "/outcomes/1") and asked[3] != first_side
+        return number if asked and is_in_order and f"-{asked[2]}" == number else ""
     return number if field_at(entry, "/question") == f"Spread: {first_side} ({number})" else ""
 
 

@@ -39,7 +39,7 @@ from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
 from quorumbook.cluster.services.markets.sports.pairing import APART_MAX_NS, plain_name
 from quorumbook.cluster.services.markets.sports.polymarket_format import (
     FIRST_VERSION,
-    LINE_TYPES,
+    KINDS_OF_TYPES,
     TYPE_POINTER,
     VERSION_POINTER,
     token_pointer,
@@ -112,7 +112,7 @@ def read_odds(pages: Sequence[object], odds: OddsSource) -> list[MatchOdds]:
     for page in pages:
         for entry in wanted_entries(page, odds.provider.list_pointer, odds.provider):
             try:
-                if odds.is_polymarket and text_if_any(entry, TYPE_POINTER) in LINE_TYPES.values():
+                if odds.is_polymarket and text_if_any(entry, TYPE_POINTER) in KINDS_OF_TYPES:
                     continue  # A spread names both teams too.
                 found = _match_odds(entry, odds)
                 lines = (

@@ -4,7 +4,7 @@ This is in the program and not in the shipped files, because an upgrade does not
 operator's copies of them.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import Final
 from urllib.parse import parse_qs, urlsplit
 
@@ -18,6 +18,12 @@ LINE_TYPES: Final = {
     LineKind.SPREAD: "spreads",
     LineKind.TOTAL: "totals",
     LineKind.MAP: "child_moneyline",
+}
+MAP_HANDICAP: Final = "map_handicap"
+"""The type of a spread in esports."""
+KINDS_OF_TYPES: Final = {
+    **{name: kind for kind, name in LINE_TYPES.items()},
+    MAP_HANDICAP: LineKind.SPREAD,
 }
 LINE_PRICES: Final = {
     "yes": "/outcomePrices/0",
@@ -41,10 +47,15 @@ def with_both_versions(url: str) -> str:
     return f"{url}{'&' if '?' in url else '?'}version=v1&version=v2"
 
 
-def with_line_types(url: str, kinds: Iterable[LineKind]) -> str:
+def types_of(kinds: Collection[LineKind]) -> list[str]:
+    """Return the types of markets that have such lines."""
+    return [name for name, kind in KINDS_OF_TYPES.items() if kind in kinds]
+
+
+def with_line_types(url: str, kinds: Collection[LineKind]) -> str:
     """Return an address that also lists these lines, if it asks for certain types of markets."""
     asked = parse_qs(urlsplit(url).query).get("sports_market_types")
-    missing = [LINE_TYPES[kind] for kind in kinds if asked and LINE_TYPES[kind] not in asked]
+    missing = [name for name in types_of(kinds) if asked and name not in asked]
     return url + "".join(f"&sports_market_types={name}" for name in missing)
 
 

@@ -288,6 +288,31 @@ def test_polymarkets_lines_are_joined_by_their_game_and_signed_by_their_question
     assert found == {"s+1.5": 0.75, "s-1.5": 0.4, "o8.5": 0.55}
 
 
+@pytest.mark.parametrize(
+    ("sides", "question", "found"),
+    [
+        (["Owls", "Foxes"], "Game Handicap: Owls (-1.5) vs Foxes (+1.5)", {"s-1.5": 0.4}),
+        (["Foxes", "Owls"], "Map Handicap: FX (-1.5) vs Owls (+1.5)", {"s+1.5": 0.6}),
+        (["Owls", "Foxes"], "Game Handicap: Foxes (-1.5) vs OW (+1.5)", {}),
+        (["Owls", "Foxes"], "Game Handicap: FX (-1.5) vs Owls (+1.5)", {}),
+        (["Owls", "Foxes"], "Game Handicap: Owls (+1.5) vs Foxes (-1.5)", {}),
+        (["Owls", "Foxes"], "Game Handicap: Owls (-2.5) vs Foxes (+2.5)", {}),
+    ],
+)
+def test_polymarkets_handicap_in_esports_is_a_spread_and_no_winner(
+    sides: list[str], question: str, found: dict[str, float]
+) -> None:
+    odds = shipped("riot").odds
+    assert odds is not None
+    assert "sports_market_types=map_handicap" in odds.provider.list_url
+    markets = [
+        polymarket("map_handicap", sides, 0.4, line=-1.5, question=question),
+        polymarket("moneyline", ["Owls", "Foxes"], 0.6),
+    ]
+    (match,) = read_odds([document({"markets": markets})], odds)
+    assert {offered.line.code: round(offered.chances[0], 2) for offered in match.lines} == found
+
+
 def line_board() -> Board:
     board = Board(WITH_LINES)
     listed = fixture_of(board.table, game(1, 100))
