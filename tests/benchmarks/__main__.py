@@ -36,6 +36,7 @@ PARTS: Final = {
     "deposits": ("deposits", "a deposit's time, and the settlers' calls"),
     "rescue": ("rescue", "the proofs of a frozen vault"),
     "maker": ("following", "the maker's losses, and how much of a delayed order fills"),
+    "informed": ("informed_trader", "the maker's loss with each shipped file and example"),
     "stale_odds": ("stale_odds", "what stale odds cost the house of parlays"),
     "default_bets": ("default_bets", "how often the page's default bet fills in a demo"),
     "machine_pauses": ("machine_pauses", "how long this machine stands still"),

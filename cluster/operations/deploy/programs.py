@@ -417,7 +417,7 @@ MAKER: Final = ProgramKind(
     hung_seconds=60,
     unit="""
 # QUORUMBOOK_MAKER_VAULT, if the cluster's folder has no record of the vault.
-# With `follow` or matches, also the variables of the sources, as for a resolver.
+# With markets on a price or matches, also the variables of the sources, as for a resolver.
 # With parlays, also QUORUMBOOK_HISTORY, if the database is not the SQLite file.
 EnvironmentFile=-/etc/quorumbook/maker.env
 ReadWritePaths=-/var/lib/quorumbook/maker -/var/lib/quorumbook/history""",

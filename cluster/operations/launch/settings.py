@@ -66,7 +66,8 @@ def needs_of(proposal: Proposal, vault: str = "") -> dict[str, Needs]:
     """Return the plan of each server. Raises DeploymentError for a wrong markets file."""
     file, markets = proposal.file, Markets()
     if found := markets_of(proposal):
-        name, follows = name_on_machines(found), bool(maker_settings(found.maker).follow)
+        name = name_on_machines(found)
+        follows = maker_settings(found.maker).follow or found.follows_prices
         markets = Markets(name, proposal.markets, place_markets(found, file), follows)
     return plan_exchange(Facts(file, proposal.nodes, proposal.store, markets, vault))
 

@@ -215,8 +215,8 @@ class ExchangeFile(msgspec.Struct, frozen=True, kw_only=True):
     """The limits that `quorumbook config limits` lists.
 
     A new exchange gives an hour to dispute a result, or five minutes with play money, and a trial
-    none. A launch with a vault allows 100 orders a second. That holds unless
-    you write other values. On a public chain it requires `resume_seconds`, which may be 0.
+    none. A launch with a vault allows 100 orders a second. That holds unless you write other
+    values. On a public chain, a launch requires `resume_seconds`, which may be 0.
     """
     alerts: dict[str, str] = {}
     """Where alerts go: `pager` for critical ones, `chat` for warnings, and `heartbeat`.

@@ -75,6 +75,13 @@ class MarketsFile:
         return any(one.odds and one.terms.liquidity for one in self.matches)
 
     @property
+    def follows_prices(self) -> bool:
+        """Whether the maker reads the source of any row or series."""
+        settings = maker_settings(self.maker)
+        events = (*self.events, *(series.event(_SAMPLE_NS) for series in self.series))
+        return any(settings.follows(event, plan) for event in events for plan in event.markets)
+
+    @property
     def templates(self) -> list[Series | Matches]:
         """What the scheduler creates markets from."""
         return [*self.series, *self.matches]
@@ -137,6 +144,7 @@ def _content(tables: Tables, path: Path, record: bytes) -> MarketsFile:
     markets = [market for event in events for market in event.markets]
     samples = [one.event(_SAMPLE_NS).markets[0] for one in series.values()]
     _check_following(list(series.values()), maker_settings(tables.maker))
+    _check_quotas(tables, events, list(series.values()))
     of_maker = maker_settings(tables.maker).notes(markets, samples, time.time_ns())
     coming = [one for one in markets if one.closes_ns > time.time_ns()]
     notes = tuple(dict.fromkeys([*tables.notes, *of_maker, *short_periods([*coming, *samples])]))
@@ -336,8 +344,26 @@ def _check_following(series: Sequence[Series], maker: MakerSettings) -> None:
         if is_quoted and not maker.follows(event, event.markets[0]):
             raise template.place.error(
                 "liquidity",
-                "the maker must follow the price: add follow = true under [maker], and use a "
+                "the maker must follow the price: write follow = true under [maker], and use a "
                 "source that has a value for each time of day",
+            )
+
+
+def _check_quotas(tables: Tables, events: Sequence[EventPlan], series: Sequence[Series]) -> None:
+    """Following may use up a key's quota and delay results, and not following gives cash away."""
+    settings, now_ns = maker_settings(tables.maker), time.time_ns()
+    coming = [
+        (event, plan) for event in events for plan in event.markets if plan.closes_ns > now_ns
+    ]
+    samples = [template.event(_SAMPLE_NS) for template in series]
+    for event, plan in (*coming, *((sample, sample.markets[0]) for sample in samples)):
+        if settings.is_undecided(event, plan):
+            [*tables.rows, *tables.series][0].customs.doubt(
+                plan.place,
+                "source",
+                "it has a key, whose quota the maker could use up. Under [maker], write follow = "
+                "true and a `poll` that the quota allows. With follow = false, whoever sees the "
+                "price takes the liquidity",
             )
 
 

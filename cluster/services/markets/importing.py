@@ -102,7 +102,7 @@ async def plan_import(
     await _check_room(client, new, status)
     selling = {one.event.period.series for one in running if one.event.period}
     planned.notes += await try_new_sources(file, new, selling)
-    planned.notes += subsidy_warnings(file)
+    planned.notes += subsidy_warnings(file, new)
     planned.notes += await _other_delays(client, listings)
     planned.notes += await _other_minimums(client, listings)
     planned.notes += [*_differences(listings, entries), *planned.unserved]

@@ -113,9 +113,10 @@ OF_RESOLVERS: Final = {
     "seconds, and a JSON source never. A used-up quota delays results.",
 }
 OF_MAKER: Final = {
-    "follow": "Whether it tracks the sources of markets on a price. The default is `false`.",
-    "spread": "With `follow`, the distance between its best bid and ask. The default is 0.08.",
-    "poll": "With `follow`, how often it queries each source: at least the length of the source's "
+    "follow": "Whether it tracks the sources of markets on a price. By default it does, except "
+    "in markets that it has traded by LMSR. For a source with a key, you must choose.",
+    "spread": "Around a price, the distance between its best bid and ask. The default is 0.08.",
+    "poll": "How often it queries each source of prices: at least the length of the source's "
     "candles, and at most 1h. The default is 1s.",
     "daily_loss": "The loss in USDC that stops it for the day. By default there is no limit.",
     "steps": "How many LMSR orders it rests on each side, from 1 to 100. The default is 10.",

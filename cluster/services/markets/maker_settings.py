@@ -11,6 +11,7 @@ from quorumbook.cluster.services.markets.model import (
     MarketPlan,
     MarketsFileError,
 )
+from quorumbook.cluster.services.markets.secret_addresses import without_keys
 from quorumbook.cluster.services.markets.source import JsonAddress, source_in_use
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -25,8 +26,9 @@ class MakerSettings(NamedTuple):
     """On each side of a book."""
     withdraw_ns: int | None = None
     """How long before the close it leaves a market."""
-    follow: bool = False
-    """Whether it follows the sources of markets on a price."""
+    follow: bool | None = None
+    """Whether it follows the sources of markets on a price. By default it does, except for a source
+    with a key, and in markets that it has already traded by LMSR."""
     spread: int = 800
     """Between its best bid and ask around a fair value."""
     poll_ns: int = NANOSECONDS_PER_SECOND
@@ -35,14 +37,12 @@ class MakerSettings(NamedTuple):
 
     def follows(self, event: EventPlan, plan: MarketPlan) -> bool:
         """Return whether it quotes around a fair value in a market, and not by LMSR."""
-        rule = plan.rule
-        if not self.follow or rule is None or not plan.terms.liquidity:
-            return False
-        if event.exclusive and rule.range is None:
-            return False
-        source = source_in_use(rule.source)
-        has_price = not isinstance(source, JsonAddress) or source.has_time_of_day
-        return has_price and (rule.above is None or rule.above > 0 or rule.range is not None)
+        is_wanted = not _has_quota(plan) if self.follow is None else self.follow
+        return is_wanted and _has_price(event, plan)
+
+    def is_undecided(self, event: EventPlan, plan: MarketPlan) -> bool:
+        """Return whether it could follow a source, but that might use up the resolvers' quota."""
+        return self.follow is None and _has_price(event, plan) and _has_quota(plan)
 
     def leaves_at(self, plan: MarketPlan, closes_ns: int) -> int:
         """Return when the orders in a market expire; 0 for never."""
@@ -80,6 +80,24 @@ class MakerSettings(NamedTuple):
         return 0 < _life_ns(plan) <= (self.withdraw_ns or 0)
 
 
+def _has_price(event: EventPlan, plan: MarketPlan) -> bool:
+    """Return whether a market has liquidity, and a source from which a fair value follows."""
+    rule = plan.rule
+    if rule is None or not plan.terms.liquidity or (event.exclusive and rule.range is None):
+        return False
+    source = source_in_use(rule.source)
+    has_price = not isinstance(source, JsonAddress) or source.has_time_of_day
+    return has_price and (rule.above is None or rule.above > 0 or rule.range is not None)
+
+
+def _has_quota(plan: MarketPlan) -> bool:
+    """Return whether a market's source takes a key, by which its provider counts requests."""
+    source = plan.rule and source_in_use(plan.rule.source)
+    if not isinstance(source, JsonAddress):
+        return False
+    return bool(source.headers) or without_keys(source.url) != source.url
+
+
 def _life_ns(plan: MarketPlan) -> int:
     return plan.closes_ns - plan.opens_ns if plan.opens_ns and plan.closes_ns else 0
 
@@ -99,8 +117,8 @@ def maker_settings(table: Mapping[str, object]) -> MakerSettings:
             found[name] = read(value)
         except ValueError as error:
             raise MarketsFileError(f"[maker], {key}: {error}") from error
-    for key in () if found.get("follow") else sorted(table.keys() & {"poll", "spread"}):
-        raise MarketsFileError(f"[maker], {key}: it needs follow = true")
+    for key in sorted(table.keys() & {"poll", "spread"}) if found.get("follow") is False else ():
+        raise MarketsFileError(f"[maker], {key}: it has no effect with follow = false")
     return MakerSettings(**found)
 
 

@@ -1,14 +1,19 @@
 """Warns of markets in which traders can take the maker's subsidy with little risk."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.maker.log_terms import has_begun
+from quorumbook.cluster.services.markets.model import MarketPlan
 from quorumbook.cluster.services.markets.sports.odds_rules import OtherRulesError
 from quorumbook.cluster.services.markets.sports.table import Matches
 
 
-def subsidy_warnings(file: MarketsFile) -> Iterator[str]:
-    """Yield warnings for a file's tables of matches."""
+def subsidy_warnings(file: MarketsFile, new: Iterable[MarketPlan] = ()) -> Iterator[str]:
+    """Yield warnings for a file's tables of matches, and for its new rows."""
+    for market in new:
+        if market.terms.liquidity and has_begun(market):
+            yield f"{market.place.of('starts')}: the game has begun, so the maker does not quote"
     for table in file.matches:
         if table.terms.liquidity and (warning := _of_matches(table)):
             yield f"{table.place.of('liquidity')}: {warning}"

@@ -70,7 +70,7 @@ def understood(cluster: Cluster) -> dict[str, Any]:
 
 
 def restored_point(cluster: Cluster, target: Path, *options: str | Path) -> dict[str, Any]:
-    """Restore all that the store has, or up to `--to-index`, into a new folder, and return the digests there."""
+    """Restore the store into a new folder, up to any `--to-index`; return the digests there."""
     end = () if "--to-index" in options else ("--latest",)
     words = ("backup", "restore", cluster.data / STORE, target, *end, "--json")
     point = json.loads(cluster.installed.quorumbook(*words, *options))

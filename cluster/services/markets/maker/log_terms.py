@@ -1,5 +1,6 @@
 """Writes the maker's terms into the log, so that it needs no file for a new market."""
 
+import time
 from collections.abc import Sequence
 from typing import Final
 
@@ -10,9 +11,11 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.roles import is_staff
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
-from quorumbook.node.domain.units import MAX_PRICE, PRICE_SCALE
+from quorumbook.node.domain.units import MAX_PRICE, NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _LEAST_PRICE: Final = 10
+_LISTING_NS: Final = 5 * NANOSECONDS_PER_SECOND
+"""From the funding of a market until it has its times."""
 
 
 def is_funded_in_log(event: EventPlan, market: MarketPlan) -> bool:
@@ -20,6 +23,12 @@ def is_funded_in_log(event: EventPlan, market: MarketPlan) -> bool:
     pool = event.markets if event.exclusive else (market,)
     has_liquidity = any(outcome.terms.liquidity for outcome in pool)
     return has_liquidity and not any(outcome.rule for outcome in pool)
+
+
+def has_begun(market: MarketPlan) -> bool:
+    """Return whether a row's game will have started when it is listed. The log cannot say so."""
+    is_game = market.rule is None and market.starts_ns not in {0, market.closes_ns}
+    return is_game and market.starts_ns < time.time_ns() + _LISTING_NS
 
 
 def starting_prices(markets: Sequence[tuple[str, int | None]], *, is_exclusive: bool) -> list[int]:
@@ -62,7 +71,7 @@ async def fund(client: Client, listing: Listing) -> None:
     async def fund_market(priced: tuple[MarketPlan, int]) -> None:
         market, price = priced
         number = listing.markets[market.name].number
-        if market.name in listing.unfinished and number not in funded:
+        if market.name in listing.unfinished and number not in funded and not has_begun(market):
             await client.admin.fund_maker(number, price, market.terms.liquidity)
 
     await each_after_first(fund_market, [*zip(markets, prices, strict=True)])

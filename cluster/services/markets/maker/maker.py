@@ -32,7 +32,6 @@ from quorumbook.cluster.services.markets.resolvers.sources import Sources, chain
 from quorumbook.cluster.services.markets.sports.match_starts import MatchStarts
 from quorumbook.cluster.services.markets.sports.odds_feed import OddsFeed
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.terms import CloseReason
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.protocol.refusals import Refusal
 
@@ -110,7 +109,7 @@ class Maker:
     ) -> None:
         """Trade with `client`, whose key is the only one that trades for its account.
 
-        `follow`, `daily_loss` and outside odds need the file `ledger`. The maker's memory is kept
+        Prices, `daily_loss` and outside odds need the file `ledger`. The maker's memory is kept
         beside it. Raises DeploymentError if one is damaged. A `directory` finds other markets than
         those of the file. If the log names `wallet` as the exchange's maker, it also quotes the
         markets that are funded there.
@@ -118,7 +117,8 @@ class Maker:
         self._client = client
         self._status = status
         self._settings = settings = maker_settings(file.maker)
-        self._sources = Sources(chain_urls(file.resolvers) if settings.follow else ())
+        follows = settings.follow or file.follows_prices
+        self._sources = Sources(chain_urls(file.resolvers) if follows else ())
         tables = tuple(one for one in file.matches if one.terms.liquidity)
         self._memory = memory = Memory(ledger and ledger.with_suffix(".memory.json"))
         self._odds = {
@@ -134,7 +134,7 @@ class Maker:
         self._books: Bookkeeper | None = None
         self._follower: Follower | None = None
         self._followed: dict[int, Listed] = {}
-        if settings.follow or settings.daily_loss or self._odds:
+        if follows or settings.daily_loss or self._odds:
             assert ledger is not None
             self._books = Bookkeeper(client, ledger, settings.daily_loss)
             self._follower = Follower(
@@ -227,12 +227,6 @@ class Maker:
                 self._books.take(event)
             if isinstance(event, OrderFilled | OrderClosed):
                 self._status.fills += isinstance(event, OrderFilled)
-                is_start = (
-                    isinstance(event, OrderClosed) and event.reason == CloseReason.GAME_STARTED
-                )
-                if is_start and (listed := self._known.get(event.market)):
-                    # An operator may have set the start since the maker's last look at the market.
-                    self._memory.note_start(listed.record, event.header.stamp_ns)
                 if entry := self._entries.get(event.market):
                     self._schedule(entry, 0)
             elif isinstance(event, Deposited):
@@ -331,7 +325,7 @@ class Maker:
         for one in self._listed().values():
             plans = one.event.markets if one.event.exclusive else (one.plan,)
             has_odds = one.plan.match is not None and one.plan.match.table in self._odds
-            if has_odds or self._settings.follows(one.event, one.plan):
+            if has_odds or self._follows(one):
                 self._followed[one.number] = one
                 self._memory.note_fair_value(one.record)
             elif any(plan.terms.liquidity for plan in plans):
@@ -349,6 +343,12 @@ class Maker:
                 self._schedule(entry, _seconds_until(opens_ns))
             self._entries.update((one.number, entry) for one in listed)
         self._count()
+
+    def _follows(self, listed: Listed) -> bool:
+        """Unless the file asks for it, a market keeps its way of quoting after a trade."""
+        if self._settings.follow is None and self._memory.has_traded_on_curve(listed.record):
+            return False
+        return self._settings.follows(listed.event, listed.plan)
 
     def _schedule(self, entry: _Entry, seconds: float) -> None:
         due = time.monotonic() + seconds

@@ -30,8 +30,6 @@ class _Market(msgspec.Struct):
     """After a restore, a number may belong to another market."""
     basis: Basis | None = None
     """Of the curve that the maker has quoted."""
-    starts_ns: int = 0
-    """Of its game. The log forgets the start when the game begins."""
 
 
 class _Content(msgspec.Struct):
@@ -70,19 +68,9 @@ class Memory:
         """Note that the maker follows a price or outside odds in a market."""
         self._of(market).basis = FAIR_VALUE
 
-    def note_start(self, market: MarketRecord, starts_ns: int) -> None:
-        """Note when a market's game starts."""
-        self._of(market).starts_ns = starts_ns
-
-    def has_started(self, market: MarketRecord, now_ns: int) -> bool:
-        """Return whether the game of a market without a start in the log has begun.
-
-        A start that has left the log before its time was a mistake, and is forgotten.
-        """
-        known = self._of(market)
-        if known.starts_ns > now_ns:
-            known.starts_ns = 0
-        return bool(known.starts_ns)
+    def has_traded_on_curve(self, market: MarketRecord) -> bool:
+        """Return whether the maker has quoted a market by LMSR, and shares have been sold there."""
+        return bool(market.volume) and self._of(market).basis not in {None, FAIR_VALUE}
 
     def forget(self, numbers: Iterable[int]) -> None:
         """Drop markets that will never trade again."""

@@ -42,7 +42,6 @@ from quorumbook.node.domain.units import LOTS_PER_SHARE, PRICE_SCALE
 
 _SETTLED: Final = (MarketState.RESOLVED, MarketState.VOIDED)
 _OVER: Final = (MarketState.CLOSED, *_SETTLED)
-_NEVER_NS: Final = (1 << 63) - 1
 _NO_POSITION: Final = PositionRecord(*[0] * len(PositionRecord._fields))
 
 
@@ -294,14 +293,11 @@ class Quoter:
         if plan.rule is not None and plan.rule.above is None:
             return 0  # Here, `starts` is the first of two times whose values are compared.
         if times is not None and times.starts_at_ns:
-            self._memory.note_start(listed.record, times.starts_at_ns)
             return times.starts_at_ns
-        if times is None or plan.starts_ns in {0, plan.closes_ns}:
-            # Later than `times`, so that a start which has just passed is not in the future.
-            is_game = self._memory.has_started(listed.record, _NEVER_NS)
-            now_ns = (await self._queries.status(linearizable=True)).stamp_ns if is_game else 0
-            return 1 if self._memory.has_started(listed.record, now_ns) else plan.starts_ns
-        return 1
+        # The log drops a start when it has passed, but remembers that the game has begun.
+        if times is not None and await self._queries.parlay_deadline(listed.number) == 0:
+            return 1
+        return plan.starts_ns if times is None or plan.starts_ns in {0, plan.closes_ns} else 1
 
     async def _cancel(self, order_ids: list[int], outcome: Outcome) -> None:
         for reply in await self._client.orders.cancel_many(order_ids) if order_ids else ():

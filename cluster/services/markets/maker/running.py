@@ -49,6 +49,7 @@ async def make_markets(
     directory: Directory | None = None,
 ) -> None:
     """Quote until cancelled. Raises DeploymentError if the process cannot go on."""
+    # By default, a source that cannot be read here costs only its own markets their quotes.
     if maker_settings(file.maker).follow:
         check_readable(file)
     nodes = KnownNodes.of(exchange.nodes)

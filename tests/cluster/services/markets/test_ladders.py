@@ -109,7 +109,7 @@ def test_bid_for_a_range_allows_for_every_move_within_reach(
         ("ranges = 4", "ranges = 4\nstrikes = 3", "either"),
         ("ranges = 4", "ranges = 4\nabove = 5", "takes the place of"),
         ("ranges = 4", 'ranges = 4\nties = "no"', "range above it"),
-        ("follow = true", "", "add follow = true"),
+        ("follow = true", "follow = false", "write follow = true"),
         ("source = {", 'source = "A newspaper"\n# {', "needs a `source`"),
         ('"eth"', '"a-name-that-is-too-long"', "too long"),
     ],

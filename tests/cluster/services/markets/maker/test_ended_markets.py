@@ -20,7 +20,7 @@ async def test_only_the_market_that_is_over_is_forgotten(exchange: Exchange) -> 
     await directory.refresh(maker.queries)
     memory, record = Memory(), directory.listed[1].record
     for number in (1, 2):
-        memory.note_start(record._replace(number=number), 1)
+        memory.note_fair_value(record._replace(number=number))
     quoter = Quoter(maker, MakerSettings(10), memory=memory)
     quoter._not_freed = {1, 2}
     await exchange.operator.admin.close_market(1)

@@ -1,10 +1,12 @@
 """The model of a price, the settings that turn it on, and a short run of its benchmark."""
 
 import math
+from pathlib import Path
 from random import Random
 
 import pytest
 
+from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.cluster.services.markets.maker.prices import STEPS, Prices, chance
 from quorumbook.cluster.services.markets.maker_settings import maker_settings
 from quorumbook.cluster.services.markets.model import MarketsFileError, Rule
@@ -84,12 +86,27 @@ def test_period_that_has_not_started_is_even() -> None:
         ("", False),
     ],
 )
-def test_only_markets_on_a_price_are_followed_and_only_on_request(
+def test_only_markets_on_a_price_are_followed_unless_that_is_turned_off(
     rule: str, *, follows: bool
 ) -> None:
     (event,) = file_of(ROW + rule).events
     assert maker_settings({"follow": True}).follows(event, event.markets[0]) == follows
-    assert not maker_settings({}).follows(event, event.markets[0])
+    assert maker_settings({}).follows(event, event.markets[0]) == follows
+    assert not maker_settings({"follow": False}).follows(event, event.markets[0])
+
+
+@pytest.mark.parametrize(
+    "key", ['?key={QUORUMBOOK_FEED_A}"', '", headers = { A = "QUORUMBOOK_FEED_A" }']
+)
+def test_source_with_a_quota_is_refused_until_the_file_chooses(tmp_path: Path, key: str) -> None:
+    text = f'{ROW}above = 1\nsource = {{ json = "https://a.example/{{time}}{key}, value = "" }}\n'
+    with pytest.raises(MarketsFileError, match="write follow = true and a `poll`"):
+        file_of(text)
+    assert file_of(f"{text}[maker]\nfollow = true").follows_prices
+    assert not file_of(f"{text}[maker]\nfollow = false").follows_prices
+
+    (path := tmp_path / "running.toml").write_text(text)
+    assert not read_markets_file(path, is_in_use=True).follows_prices
 
 
 def test_settings_are_read_as_people_write_them() -> None:
@@ -101,7 +118,7 @@ def test_settings_are_read_as_people_write_them() -> None:
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
-        ("spread = 0.04", "spread: it needs follow = true"),
+        ("follow = false\nspread = 0.04", "spread: it has no effect with follow = false"),
         ("follow = true\nspread = 4", "spread: '4' is not between 0 and 1"),
         ('follow = true\npoll = "0.5s"', "poll: write whole seconds"),
         ("daily_loss = 0", "daily_loss: write an amount above 0"),

@@ -11,6 +11,7 @@ from aiohttp import web
 
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.services.markets.importing import plan_import, run_import
 from quorumbook.cluster.services.markets.maker import running, spreads
 from quorumbook.cluster.services.markets.maker.ledger import read_ledger
 from quorumbook.cluster.services.markets.maker.maker import MakerStatus
@@ -293,3 +294,54 @@ async def test_maker_ends_if_it_cannot_keep_its_ledger(
     with pytest.raises(DeploymentError, match=f"ledger(.memory)?.json cannot be {problem}"):
         await venue.until(5)
     assert await venue.best(6) == []
+
+
+@with_world
+async def test_certain_yes_is_not_sold_by_default(world: World, tmp_path: Path) -> None:
+    venue = await Venue(world, tmp_path, row(f"above = 1\nsource = {{ {SIMULATED} }}")).open()
+
+    (bid,) = await venue.best(10.3)
+
+    assert (bid > 9_000, await venue.buy_all()) == (True, 0)
+
+
+@with_world
+async def test_market_that_has_traded_by_lmsr_keeps_its_curve_when_the_default_takes_over(
+    world: World, tmp_path: Path
+) -> None:
+    rows = "".join(row(f"above = 1\nsource = {{ {SIMULATED} }}", name) for name in ("Up", "New"))
+    venue = await Venue(world, tmp_path, f"{rows}[maker]\nfollow = false\n").open()
+    assert await venue.best(5, market=2) == [4_900, 5_100]
+    await venue.trader.orders.place(1, Intent.BUY_YES, 5_100, 100, time_in_force=TimeInForce.IOC)
+    before = await venue.best(8)
+    await venue.stop()
+
+    venue.file = world.file(rows)
+    venue.start()
+
+    assert await venue.best(20.3) == before
+    assert (await venue.best(21.3, market=2))[0] > 9_000
+
+
+@pytest.mark.parametrize("listed", [0, 20])
+@with_world
+async def test_late_maker_stays_out_of_a_running_match_that_only_the_log_has(
+    world: World, tmp_path: Path, listed: int
+) -> None:
+    """The first match starts while no maker runs, or before it is listed."""
+    admin, venue = world.exchange.operator.admin, Venue(world, tmp_path, row("", "Not listed"))
+    await world.exchange.trader(CASH, WALLET.address)
+    await admin.set_maker(WALLET.address)
+    await venue.until(listed)
+    matches = world.file(row(f"starts = {at(15)}", "Owls") + row(f"starts = {at(500)}", "Foxes"))
+    planned = await plan_import(world.exchange.operator, matches, world.catalogue)
+    await run_import(
+        world.exchange.operator, planned, world.catalogue, lambda _: None, funds_maker=True
+    )
+    assert any("has begun" in note for note in planned.notes) == bool(listed)
+    await venue.until(25)
+
+    venue.start()
+
+    assert await venue.best(35, market=2) == [4_900, 5_100]
+    assert await venue.best(36, market=1) == []
