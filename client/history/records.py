@@ -22,7 +22,7 @@ class EntryType(IntEnum):
     """A maker's rebate, or the exchange's fee account."""
     DEPOSIT = 3
     WITHDRAWAL = 4
-    """Requested (amount below 0) or rejected and returned (above)."""
+    """Requested (amount below 0), or rejected or returned by the guardian (above)."""
     TRANSFER = 5
     """Cash from or to another account of the owner."""
     SPLIT = 6

@@ -6,6 +6,7 @@ others. They stay when old events are removed.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
@@ -37,6 +38,7 @@ _FROM_ACCOUNTS: Final = f"""
     FROM history_account_days d LEFT JOIN history_accounts a ON a.account = d.account
     WHERE d.market = ? AND d.day_ns >= ? AND d.day_ns < ?"""
 """Reads a row for each account and day. It is for a history without current totals."""
+_SAME_DAY: Final = "a.market = d.market AND a.day_ns = d.day_ns"
 _PERIOD: Final = "FROM history_user_days WHERE market = ? AND day_ns >= ? AND day_ns < ?"
 
 
@@ -199,10 +201,11 @@ def _markets(
         "ORDER BY fees - rebates DESC, lots DESC, top.market",
         (*period, limit),
     )
+    people = users.of_markets([row[0] for row in rows])
     return [
         (
             *(market, name or "parlays" * (market == ALL_PARLAYS), event or ""),
-            _figures(*map(int, sums), *users.in_period(market)),
+            _figures(*map(int, sums), *people[market]),
         )
         for market, name, event, *sums in rows
     ]
@@ -243,6 +246,36 @@ class ActiveUsers:
         )
         days = self.maker_days(market).values()
         return owners - any(fills for fills, _ in days), sum(profit for _, profit in days)
+
+    def of_markets(self, markets: Sequence[int]) -> dict[int, People]:
+        """Return `in_period` of many markets. An export of all must not cost queries for each."""
+        if not self._has_totals:
+            return {market: self.in_period(market) for market in markets}
+        rows, period = self._transaction.rows, self._period
+        owners: Counter[int] = Counter()
+        profits: Counter[int] = Counter()
+        with_maker: set[int] = set()
+        for places, some in in_lists(sorted(markets)):
+            for market, users in rows(
+                f"SELECT market, SUM(users) FROM history_user_days WHERE market IN ({places}) "  # noqa: S608 - only placeholders
+                "AND day_ns >= ? AND day_ns < ? AND previous_ns < ? GROUP BY market",
+                (*some, *period, period[0]),
+            ):
+                owners[market] = int(users)
+            # By the markets' own days: with a range, the database would read all accounts' rows.
+            for account in self._maker_accounts:
+                own = f"FROM history_account_days a WHERE {_SAME_DAY} AND a.account = ?"
+                for market, fills, profit in rows(
+                    f"SELECT market, (SELECT fills {own}), (SELECT profit {own}) "  # noqa: S608 - only placeholders
+                    f"FROM history_market_days d WHERE market IN ({places}) "
+                    "AND day_ns >= ? AND day_ns < ?",
+                    (account, account, *some, *period),
+                ):
+                    profits[market] += profit or 0
+                    with_maker.update([market] if fills else ())
+        return {
+            market: (owners[market] - (market in with_maker), profits[market]) for market in markets
+        }
 
     def by_day(self, market: int) -> dict[int, People]:
         """Return the figures of a market for each day. Days without any may be missing."""

@@ -31,6 +31,7 @@ from quorumbook.node.domain.terms import (
     RESOLVED,
     SELL_NO,
     SELL_YES,
+    EntryKind,
     ParlayState,
 )
 
@@ -94,6 +95,8 @@ class EventRows:
         self.new_markets: dict[int, tuple[object, ...]] = {}
         self.new_events: list[tuple[object, ...]] = []
         self.parlays = ParlayRows()
+        self._returned: set[int] = set()
+        """The entries of the vault's inbox that return a withdrawal, until each is credited."""
         self._private: dict[int, Callable[[Event, int, bytes, int], None]] = {
             layout.ORDER_AMENDED: self._amended,
             layout.ORDER_DELAYED: self._delayed,
@@ -238,8 +241,10 @@ class EventRows:
         self.accounting.fee_received(event, account, market, order_id, fill_id, amount)
 
     def _deposited(self, event: Event, account: int, frames: bytes, start: int) -> None:
-        amount, _, _ = formats.DEPOSITED.unpack_from(frames, start)
-        self.accounting.move_cash(event, account, EntryType.DEPOSIT, amount)
+        amount, _, entry = formats.DEPOSITED.unpack_from(frames, start)
+        kind = EntryType.WITHDRAWAL if entry in self._returned else EntryType.DEPOSIT
+        self._returned.discard(entry)
+        self.accounting.move_cash(event, account, kind, amount)
 
     def _sets_changed(self, event: Event, account: int, frames: bytes, start: int) -> None:
         market, lots, _ = formats.SETS_CHANGED.unpack_from(frames, start)
@@ -381,6 +386,13 @@ class EventRows:
             elif kind == layout.EVENT_CREATED:
                 event, exclusive, name = formats.EVENT_CREATED.unpack_from(frames, start)
                 self.new_events.append((event, exclusive, _text(name), stamp_ns, log_index))
+            elif kind == vault_events.INBOX_CONSUMED:
+                self.take_inbox(*formats.INBOX_CONSUMED.unpack_from(frames, start)[:2])
+
+    def take_inbox(self, entry: int, kind: int) -> None:
+        """Note what an entry of the vault's inbox is. Its private event always says "deposited"."""
+        if kind == EntryKind.RETURNED:
+            self._returned.add(entry)
 
     def is_net(self, account: int) -> bool:
         """Return whether an account merges its pairs by itself."""

@@ -16,9 +16,12 @@ from itertools import islice
 from struct import Struct
 from typing import Any, Final, NamedTuple
 
+from quorumbook.client.event_types.events import iterate_events
+from quorumbook.client.event_types.vault_events import InboxConsumed
 from quorumbook.client.history import proposals
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
+from quorumbook.client.history.event_log import frames_after
 from quorumbook.client.history.moved_months import local_orders
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
@@ -158,6 +161,14 @@ class HistoryWriter:
             if rows.modes[account] == NET:
                 self._accounting.offer(account, market, order_id, intent, leaves)
         self._load_holdings(transaction)
+        # The exchange's events may be recorded further than the private ones.
+        private = self.positions[EXECUTIONS]
+        for frames in frames_after(
+            transaction, VENUE, max(private.log_index, private.complete_index)
+        ):
+            for event in iterate_events(frames):
+                if isinstance(event, InboxConsumed):
+                    rows.take_inbox(event.entry, event.kind)
         row = transaction.row(
             "SELECT MAX(events) FROM history_books WHERE market = ?", (ALL_MARKETS,)
         )

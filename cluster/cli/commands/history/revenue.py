@@ -42,7 +42,7 @@ _REWARD_COLUMNS: Final = ("day", "net", "liquidity rewards", "referrals", "net a
     type=click.IntRange(0, 1_000_000),
     default=20,
     show_default=True,
-    help="How many markets to list, the highest revenue first. The totals count all.",
+    help="How many markets to list, the highest revenue first. The totals and --csv have all.",
 )
 @maker_option
 @click.option(
@@ -81,7 +81,7 @@ def revenue(
 
     Example: quorumbook history revenue --since 2027-01-01T00:00:00Z --csv days january.csv
     """
-    from quorumbook.cluster.services.web.support.report import read_report, report_csv
+    from quorumbook.cluster.services.web.support.report import ALL_MARKETS, read_report, report_csv
 
     if until_ns <= since_ns:
         raise click.UsageError("--until must be after --since")
@@ -89,7 +89,8 @@ def revenue(
         raise click.UsageError("--decimal-comma needs --csv")
     wallet = maker_wallet(data, maker)
     with current_history(data) as transaction:
-        report = read_report(transaction, since_ns, until_ns, wallet, markets)
+        most = ALL_MARKETS if any(table == "markets" for table, _ in files) else markets
+        report = read_report(transaction, since_ns, until_ns, wallet, most)
     if maker is not None and not report.maker_account:
         raise click.ClickException(f"the history has no owner's account for --maker {maker}")
     for table, file in files:
@@ -97,7 +98,8 @@ def revenue(
             written.write(report_csv(report, table, decimal_comma=decimal_comma))
     for note in report.notes:
         print_lines(f"warning: {note}", err=True)
-    return Result(_record(report), *_text(report))
+    shown = report._replace(markets=report.markets[:markets])
+    return Result(_record(shown), *_text(shown))
 
 
 def _record(report: Report) -> dict[str, object]:

@@ -12,6 +12,7 @@ from quorumbook.cluster.services.web.flagged_volume import maker_wallet
 from quorumbook.cluster.services.web.routes.support import PairView, pair_view
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.support.report import (
+    ALL_MARKETS,
     GWEI_PLACES,
     CsvTable,
     Period,
@@ -22,7 +23,6 @@ from quorumbook.cluster.services.web.support.report import (
 from quorumbook.cluster.services.web.views.amounts import money_text, shares_text, write_amount
 
 operations: Final = Operations("Operator")
-CSV_MARKETS_MAX: Final = 200
 _Days = Annotated[int, Meta(ge=1, le=3_660)]
 
 
@@ -127,8 +127,8 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
 
 @operations.get("/v1/operator/revenue/csv", Access.OPERATOR)
 async def get_revenue_csv(call: Call, query: RevenueCsvQuery) -> RevenueFile:
-    """Get the days of that report, or its 200 best markets, as CSV."""
-    report = await _report(call, query.days, CSV_MARKETS_MAX if query.table == "markets" else 0)
+    """Get the days of that report, or all its markets, as CSV."""
+    report = await _report(call, query.days, ALL_MARKETS if query.table == "markets" else 0)
     return RevenueFile(report_csv(report, query.table, decimal_comma=query.decimal_comma))
 
 

@@ -18,6 +18,8 @@ from quorumbook.cluster.services.web.support.users import Counterparties, with_u
 FLAGGED_SHOWN: Final = 20
 GWEI_PLACES: Final = 9
 CsvTable = Literal["days", "markets"]
+ALL_MARKETS: Final = 1 << 62
+"""As the number of markets to list: a file has every one."""
 _MONEY: Final = ("volume", "fees", "rebates", "net", "maker")
 
 
@@ -27,7 +29,7 @@ class Period(NamedTuple):
     figures: Figures
     deposits: int
     withdrawals: int
-    """As they were requested, with their fees, less the rejected. A returned one is a deposit."""
+    """As they were requested, with their fees, less the rejected and the returned."""
     new_users: int
     """Owners whose first trade ever is in this period."""
     rewards: Cost

@@ -2316,7 +2316,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get the days of that report, or its 200 best markets, as CSV */
+    /** Get the days of that report, or all its markets, as CSV */
     get: operations['get_revenue_csv'];
     put?: never;
     post?: never;

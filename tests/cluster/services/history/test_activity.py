@@ -6,6 +6,7 @@ import tarfile
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from decimal import Decimal
 from io import StringIO
 from pathlib import Path
 
@@ -33,13 +34,18 @@ from quorumbook.cluster.services.web.support.report import CsvTable, Report, rea
 from quorumbook.cluster.services.web.support.search import Search, find_users
 from quorumbook.cluster.services.web.support.users import counterparties_of
 from quorumbook.node.domain.terms import Intent
+from quorumbook.node.engine.venue import Venue
+from quorumbook.node.protocol.messages import VENUE
 from tests.cluster.services.history.test_totals import Crowd
 from tests.support.commands import accounts
 from tests.support.commands import basic as c
+from tests.support.engine.vault_venue import BoundVenue
 from tests.support.engine.venue_driver import address_of
 from tests.support.history.exchange import MAKER, ME, USDC, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
+from tests.support.history.venue_log import feeds_of
 from tests.support.paths import ROOT
+from tests.support.terminal import Terminal
 
 pytestmark = pytest.mark.integration
 
@@ -319,3 +325,55 @@ def test_login_for_the_history_alone_gets_the_report_and_a_note_about_the_rest(
     limited = report_of(postgresql.address("finance", "finance"))
     assert limited._replace(notes=[]) == report_of(address)
     assert "cannot read the web_ tables" in limited.notes[0]
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+def test_returned_withdrawal_is_no_deposit(address: str, *, restarts: bool) -> None:
+    """A recorder may end after it has the vault's entry, and before it has the account's event."""
+    venue = BoundVenue()
+    venue.bind()
+    venue.deposit(address_of(7), 50 * USDC)
+    account = venue.venue.state.accounts_by_address.get(address_of(7)).number
+    for amount in (20 * USDC, 3 * USDC):
+        venue.execute(accounts.WithdrawRequest(account, amount))
+    venue.flush()
+    venue.report_entry(venue.vault.return_withdrawal(0))
+    replay, events = Venue(venue.genesis), b""
+    for index, group in venue.log:
+        replay.apply(index, group)
+        events += replay.events
+    frames = feeds_of(events)
+
+    with closing(open_database(address)) as database:
+        if restarts:
+            HistoryWriter(database).write({VENUE: frames.pop(VENUE)}, {VENUE: replay.log_index})
+        HistoryWriter(database).write(frames, dict.fromkeys(writer.FEEDS, replay.log_index))
+
+    total = report_of(address).total
+    assert (total.deposits, total.withdrawals) == (50 * USDC, 3 * USDC)
+
+
+def test_files_of_the_report_have_every_market(tmp_path: Path) -> None:
+    exchange, markets = Exchange(tmp_path, taker_fee_bps=100), 600
+    for market in range(1, markets + 1):
+        if market > 1:
+            exchange.execute(c.EventCreate())
+            exchange.execute(c.MarketCreate(market, taker_fee_bps=100))
+            exchange.execute(c.MarketOpen(market))
+        exchange.trade(Intent.BUY_YES, 10, 0.5, market=market)
+    (tmp_path / "history").mkdir()
+    exchange.history(address := tmp_path / "history/history.db").close()
+    with reading(address) as transaction:
+        update_source(transaction, confirmed_ns=FOREVER_NS)
+    days, file = tmp_path / "days.csv", tmp_path / "markets.csv"
+
+    words = ("--csv", "days", str(days), "--csv", "markets", str(file))
+    shown = Terminal(tmp_path)("history", "revenue", *words)
+
+    (day,), rows = ([*csv.DictReader(StringIO(one.read_text("utf-8-sig")))] for one in (days, file))
+    assert (len(shown["markets"]), len(rows), {row["users"] for row in rows}) == (
+        20,
+        markets,
+        {"2"},
+    )
+    assert sum(Decimal(row["fees_usdc"]) for row in rows) == Decimal(day["fees_usdc"]) > 0
