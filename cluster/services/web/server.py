@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from types import FrameType
 from typing import Final
+from urllib.parse import quote_from_bytes
 
 import structlog
 import uvicorn
@@ -151,10 +152,14 @@ def _accept(
     hub: Hub, request: WSUpgradeRequest, peer: str
 ) -> WSListener | WSUpgradeResponseWithListener:
     """Return what handles a WebSocket, or why there is none."""
-    path, _, _ = request.path.partition(b"?")
+    path, _, query = request.path.partition(b"?")
     headers = headers_of(request)
     if path != STREAM_PATH:
         return _refused(404, b"streams are at /v1/stream")
+    for name in (part.partition(b"=")[0] for part in query.split(b"&") if part):
+        if name != b"nonce":
+            named = quote_from_bytes(name[:40], "%").encode()
+            return _refused(400, b"unknown parameter '%s'; the stream takes: nonce" % named)
     settings = hub.services.settings
     origin = headers.get(b"origin", b"").decode("latin-1").lower()
     allowed = {*settings.origins, *map(origin_of, settings.cors_origins)}

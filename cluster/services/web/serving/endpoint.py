@@ -74,7 +74,7 @@ class Endpoint:
     """
 
     checks_reads: ClassVar[bool] = False
-    """Whether reads reject unknown parameters too. Writes under /v1 always do."""
+    """Whether it rejects unknown parameters. Operations under /v1 always do."""
     ignored_parameters: ClassVar[frozenset[str]] = frozenset()
     """Parameters that clients add to every request, and that mean nothing here."""
 
@@ -97,9 +97,10 @@ class Endpoint:
         self._is_for_members = operation.path not in FOR_STRANGERS
         self._is_own_api = operation.path.startswith("/v1/")
         self._is_in_usdc = bool(_IN_USDC.fullmatch(f"{operation.method} {operation.path}"))
-        is_own_write = self._is_own_api and operation.method not in {"GET", "HEAD"}
-        is_strict = is_own_write or self.checks_reads
-        self._input = RequestInput(operation, self.ignored_parameters, is_strict=is_strict)
+        is_strict, ignored = self._is_own_api or self.checks_reads, self.ignored_parameters
+        if self._is_own_api and operation.method == "GET":
+            ignored = frozenset({"max_age"})  # An answer that is never cached is new enough.
+        self._input = RequestInput(operation, ignored, is_strict=is_strict)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request of ASGI."""

@@ -18,6 +18,7 @@ DISCARDED_BYTES_MAX: Final = 1 << 25
 PARAMETERS_MAX: Final = 1_000
 ESCAPES_MAX: Final = 2_500
 """Percent signs in a path, and again in a query. Python decodes them one by one."""
+_NAME_MAX: Final = 40
 _SPACES: Final = b" \t\n\r\v\f"
 _JSON: Final = b"application/json"
 
@@ -55,7 +56,7 @@ class RequestInput:
         known = ", ".join(self._names) or "none"
         for name in names:
             if name not in self._names:
-                message = f"unknown parameter; this operation takes: {known}"
+                message = f"unknown parameter {name[:_NAME_MAX]!r}; this operation takes: {known}"
                 raise Problem(400, "query_invalid", message, field=name)
         if self._decoder is None and body.translate(None, _SPACES) not in {b"", b"{}"}:
             message = f"this operation takes no body; its parameters in the address are: {known}"

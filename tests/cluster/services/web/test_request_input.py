@@ -5,12 +5,16 @@ import re
 
 import msgspec
 import pytest
+from websockets.exceptions import InvalidStatus
+from websockets.sync.client import connect
 
 from quorumbook.cluster.services.web.app import OPERATIONS
 from quorumbook.cluster.services.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
 from quorumbook.cluster.services.web.http.json_input import DEPTH_MAX, JsonDecoder
 from quorumbook.cluster.services.web.serving.operations import Access
 from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.config.outgoing.blocking import fetch
+from quorumbook.config.outgoing.messages import Request
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 
@@ -50,6 +54,22 @@ def test_every_write_rejects_unknown_parameters_and_fields(venue: Venue) -> None
         assert (answer["code"], answer["field"]) == ("query_invalid", "dry_run"), one.path
         answer = alice(one.method, path, {"dry_run": True}).json
         assert answer["code"] == "body_unexpected" or "dry_run" in answer["message"], one.path
+
+
+@pytest.mark.integration
+def test_every_read_rejects_and_names_an_unknown_parameter(venue: Venue) -> None:
+    alice = venue.trader()
+    reads = [one for one in OPERATIONS if one.method == "GET" and one.access <= Access.TRADE]
+    for one in reads:
+        answer = alice("GET", re.sub(r"\{[^}]*\}", "1", one.path) + "?since=1").json
+        assert (answer["code"], answer["field"]) == ("query_invalid", "since"), one.path
+    for path in (f"/v1/markets/{venue.market}/trades", "/v1/statement"):
+        assert "'from'" in alice("GET", f"{path}?from=1").json["message"]
+        assert alice("GET", f"{path}?max_age=5").status == 200
+    assert fetch(Request(f"{venue.url}/?utm_source=mail&fbclid=1")).status == 200
+    with pytest.raises(InvalidStatus) as refusal:
+        connect(f"{venue.url.replace('http', 'ws')}/v1/stream?nonce=1&market=2")
+    assert b"'market'" in refusal.value.response.body
 
 
 @pytest.mark.integration
