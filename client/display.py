@@ -36,6 +36,16 @@ def prints[Record: type[tuple[Any, ...]]](**choices: type[IntEnum]) -> Callable[
     return with_names
 
 
+def member_of[Choice: IntEnum](kind: type[Choice], number: int) -> Choice:
+    """Return a value by its number. One that only a newer server knows is called UNKNOWN_N."""
+    try:
+        return kind(number)
+    except ValueError:
+        unknown = int.__new__(kind, number)
+        unknown._name_, unknown._value_ = f"UNKNOWN_{number}", number
+        return unknown
+
+
 def price_in_usdc(price: int) -> Decimal:
     """Return a price in USDC: 4,000 units are 0.4."""
     return Decimal(price) / PRICE_SCALE

@@ -9,8 +9,8 @@ from __future__ import annotations
 import reprlib
 from typing import Any
 
-from quorumbook.client.display import money_in_usdc
-from quorumbook.client.explanations import EXPLANATIONS, WHY_REFUSED
+from quorumbook.client.display import member_of, money_in_usdc
+from quorumbook.client.explanations import WHY_REFUSED, explanation_of
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.names import visible
 from quorumbook.node.domain.codes import Code
@@ -71,8 +71,9 @@ class LoginRefusedError(ClientError):
     def __init__(self, reason: Refusal, detail: int) -> None:
         """Store the reason. For SESSION_NOT_OPENED, `detail` is the exchange's code."""
         why = _explained(reason, detail)
-        if reason is Refusal.SESSION_NOT_OPENED and detail in Code.__members__.values():
-            why = f"{reason.name} ({Code(detail).name}): {EXPLANATIONS[Code(detail)]}"
+        if reason is Refusal.SESSION_NOT_OPENED:
+            code = member_of(Code, detail)
+            why = f"{reason.name} ({code.name}): {explanation_of(code)}"
         super().__init__(f"login refused: {why}")
         self.reason = reason
         self.detail = detail
@@ -120,10 +121,10 @@ class RejectedError(ClientError):
     def explanation(self) -> str:
         """What the code means; for a withdrawal that is too small, also which amount would do."""
         if self.code == Code.WITHDRAWAL_TOO_SMALL:
-            return f"{EXPLANATIONS[self.code]}: {money_in_usdc(self.result)} USDC or more"
+            return f"{explanation_of(self.code)}: {money_in_usdc(self.result)} USDC or more"
         if self.code == Code.WOULD_CROSS and self.delay_ns:
             return "the market has a taker delay, so only a new order may take from its book"
-        return EXPLANATIONS[self.code]
+        return explanation_of(self.code)
 
     @property
     def wait_ns(self) -> int:

@@ -312,3 +312,8 @@ WHY_REFUSED: Final[dict[Refusal, str]] = {
     Refusal.MEMBERS_UNCHANGED: "the leader has not carried out the change of members",
 }
 """What it means when a node refuses a login, a query or a subscription."""
+
+
+def explanation_of(code: Code) -> str:
+    """Return what a rejection means, also one that only a newer exchange knows."""
+    return EXPLANATIONS.get(code) or f"the exchange is newer than this client, and says {code:d}"

@@ -6,6 +6,7 @@ import struct
 from decimal import Decimal
 from typing import NamedTuple
 
+from quorumbook.client.display import member_of
 from quorumbook.client.formats import records as formats
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MatchKind
@@ -51,8 +52,10 @@ def parse_preview(log_index: int, record: bytes) -> Preview:
         record
     )
     fills = [
-        PreviewFill(price, MatchKind(kind), lots)
+        PreviewFill(price, member_of(MatchKind, kind), lots)
         for price, kind, lots in _FILL.iter_unpack(record[formats.PREVIEWED.size :])
     ]
     assert len(fills) == count
-    return Preview(log_index, stamp_ns, Code(code), filled, rested, value, fee, cash_free, fills)
+    return Preview(
+        log_index, stamp_ns, member_of(Code, code), filled, rested, value, fee, cash_free, fills
+    )

@@ -3,7 +3,7 @@
 from decimal import Decimal
 from typing import NamedTuple
 
-from quorumbook.client.display import lots_in_shares, prints
+from quorumbook.client.display import lots_in_shares, member_of, prints
 from quorumbook.client.errors import RejectedError
 from quorumbook.client.formats import messages as formats
 from quorumbook.node.domain.codes import Code
@@ -47,7 +47,7 @@ class Reply(NamedTuple):
         """Return this reply, or raise RejectedError if the command was rejected."""
         if self.code != Code.OK:
             waits = self.code == Code.MARKET_UNCROSSING and self.delay_ns > 0
-            code = Code.ORDER_WAITING if waits else Code(self.code)
+            code = Code.ORDER_WAITING if waits else member_of(Code, self.code)
             raise RejectedError(code, self.sequence, self.log_index, self.result, self.delay_ns)
         return self
 

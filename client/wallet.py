@@ -17,6 +17,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import check_fields, checked
+from quorumbook.client.display import member_of
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.keys import read_seed
@@ -189,7 +190,7 @@ class KeyRegistry:
             answer = await self._ask(lambda connection: connection.register(frame))
         except LoginRefusedError as error:
             if error.reason is Refusal.KEY_NOT_REGISTERED:
-                raise NotRegisteredError(Code(error.detail)) from error
+                raise NotRegisteredError(member_of(Code, error.detail)) from error
             raise
         return Registered._make(formats.REGISTERED.unpack_from(answer)[1:])
 

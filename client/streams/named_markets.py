@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING
 
+from quorumbook.client.display import member_of
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.record_types.records import (
     EventRecord,
@@ -40,7 +41,10 @@ class NamedMarkets:
         if market not in self._markets:
             current, named = await self._named("market", market, messages.MARKETS, parse_markets)
             self._note_markets(current, others)
-            found = {one.number: f"{one.number} ({MarketState(one.state).name})" for one in named}
+            found = {
+                one.number: f"{one.number} ({member_of(MarketState, one.state).name})"
+                for one in named
+            }
             self._markets[market] = _only("market", market, found)
         return self._markets[market]
 

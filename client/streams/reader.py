@@ -6,6 +6,7 @@ Answers to queries, and subscriptions that outlive the connection.
 from __future__ import annotations
 
 import asyncio
+import time
 from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from functools import partial
@@ -49,6 +50,28 @@ CLOSED = "the client was closed: `await client.open()` comes first"
 STREAMS_PER_CONNECTION = 1_000
 """Of single accounts and markets. A node allows 1,024 streams of any kind."""
 _RETRIED_ELSEWHERE = frozenset({refusals.NOT_LEADER, refusals.NOT_YET_APPLIED})
+QUERIES_AT_ONCE = messages.MAX_QUERIES - 2
+"""A node counts pings as queries, and each of two watches may have sent one."""
+_SLOW_SECONDS = 0.25
+
+
+class _Troubles:
+    """Why a query has no answer yet."""
+
+    def __init__(self) -> None:
+        self.last = "no node answered"
+        self.sent_at: float | None = None
+        """When the query was sent, while the node has it."""
+
+    def note(self, trouble: str) -> None:
+        self.last, self.sent_at = trouble, None
+
+    def newest(self) -> str:
+        """Return the cause. A refusal is none once the query has waited at a node again."""
+        seconds = 0 if self.sent_at is None else time.monotonic() - self.sent_at
+        if seconds < _SLOW_SECONDS:
+            return self.last
+        return f"the node is slow: it has had the query for {seconds:.1f} s"
 
 
 class Reader:
@@ -86,7 +109,7 @@ class Reader:
         self._requests = 0
         self._answers = Answers()
         self._watch = LeaderWatch(self._finder, key, tls, self._answers.is_waiting)
-        self.turns: AbstractAsyncContextManager[None] = asyncio.Semaphore(messages.MAX_QUERIES)
+        self.turns: AbstractAsyncContextManager[None] = asyncio.Semaphore(QUERIES_AT_ONCE)
         """Limits the queries in flight. A server replaces it to give some of them priority."""
         self._followed = FollowedStreams(leader_index)
         self._joining = 0
@@ -119,7 +142,7 @@ class Reader:
     def open(self) -> None:
         """Let subscriptions outlive connections (again)."""
         if self._closing:
-            self.turns = asyncio.Semaphore(messages.MAX_QUERIES)  # The loop may be another one.
+            self.turns = asyncio.Semaphore(QUERIES_AT_ONCE)  # The loop may be another one.
         self._closing = False
 
     async def connected(self) -> Connection:
@@ -234,7 +257,7 @@ class Reader:
 
         A linearizable one reflects every command acknowledged before the call.
 
-        Waits its turn while `MAX_QUERIES` others are asked, for as long as they take; then tries
+        Waits its turn while `QUERIES_AT_ONCE` others are asked, however long they take; then tries
         other nodes until one leads (or has applied `at_least_index`). Raises
         QueryRefusedError when the answer is no, NotConnectedError when no node answered in time.
         """
@@ -252,7 +275,7 @@ class Reader:
     async def ask_with(self, make: Callable[[int], bytes]) -> Answer:
         """Return the answer to the frame that `make` makes of a request number, like `ask`."""
         self.binding.check()
-        troubles = ["no node answered"]
+        troubles = _Troubles()
         async with self.turns:
             deadline = Deadline(self._timing.reply)
             while True:
@@ -262,26 +285,27 @@ class Reader:
                 except TimeoutError as error:
                     if deadline.is_put_off():
                         continue
-                    why = f"{self._timing.reply} s: {self._finder.trouble or troubles[-1]}"
+                    why = f"{self._timing.reply} s: {self._finder.trouble or troubles.newest()}"
                     raise NotConnectedError(f"no answer within {why}") from error
 
-    async def _ask_until_told(self, make: Callable[[int], bytes], troubles: list[str]) -> Answer:
+    async def _ask_until_told(self, make: Callable[[int], bytes], troubles: _Troubles) -> Answer:
         pause = self._timing.backoff_least
         while True:
             self._requests += 1
             try:
-                request = self._requests
-                return await self._answers.of(await self.connected(), request, make(request))
+                request, connection = self._requests, await self.connected()
+                troubles.sent_at = time.monotonic()
+                return await self._answers.of(connection, request, make(request))
             except QueryRefusedError as error:
-                troubles.append(str(error))
+                troubles.note(str(error))
                 if error.reason == refusals.NOT_LEADER and error.detail:
-                    troubles[-1] += f"; node {error.detail} leads: check that its address is given"
+                    troubles.last += f"; node {error.detail} leads: check that its address is given"
                 if error.reason in _RETRIED_ELSEWHERE:
                     self._move_on()
                 elif error.reason != refusals.TOO_MANY_QUERIES:
                     raise  # Too many: those that were given up still wait at the node.
             except ConnectionError:
-                troubles.append("the connection was lost")
+                troubles.note("the connection was lost")
             await asyncio.sleep(pause)
             pause = min(2 * pause, self._timing.backoff_most)
 

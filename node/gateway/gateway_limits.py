@@ -73,8 +73,9 @@ class GatewayLimits:
     """Connections of an owner that follow the executions of one of its accounts."""
     queries: int = MAX_QUERIES
     """Queries of one connection that wait for their turn or for their barrier."""
-    query_ms: int = 2_000
-    """For a read barrier."""
+    query_ms: int = 8_000
+    """For a read barrier. A leader without a majority steps down sooner, so only a slow one needs
+    this long. It is a little less than a client waits."""
     answer_bytes: int = MAX_SERVER_FRAME - ANSWER_RECORDS
     """Records in one answer. The cursor returns the remaining ones."""
     replay_bytes: int = 256 << 10

@@ -7,16 +7,27 @@ from decimal import Decimal
 
 import pytest
 
-from quorumbook.client import Client, ClientTiming, NotConnectedError, QueryRefusedError
-from quorumbook.client.streams.reader import Reader
+from quorumbook.client import (
+    Client,
+    ClientTiming,
+    NotConnectedError,
+    QueryRefusedError,
+    RejectedError,
+    Reply,
+)
+from quorumbook.client.errors import LoginRefusedError
+from quorumbook.client.streams.reader import QUERIES_AT_ONCE, Reader
 from quorumbook.client.transport.connection import Address
+from quorumbook.cluster.services.web.http.problems import problem_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
+from quorumbook.node.protocol.refusals import Refusal
 from tests.support.node.gateway_node import set_up_market
 from tests.support.node.raw_client import RawClient
 from tests.support.node.single_node import OPERATOR, TRADERS, single_node
+from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.integration
 
@@ -56,18 +67,82 @@ def test_query_timeout_excludes_the_time_queued_in_the_client() -> None:
                 random=random.Random(1),
             )
             first = [
-                asyncio.ensure_future(reader.ask(messages.STATUS))
-                for _ in range(messages.MAX_QUERIES)
+                asyncio.ensure_future(reader.ask(messages.STATUS)) for _ in range(QUERIES_AT_ONCE)
             ]
             late = asyncio.ensure_future(reader.ask(messages.STATUS))
             results = await asyncio.gather(*first, return_exceptions=True)
             assert {type(result) for result in results} == {NotConnectedError}
-            for _ in range(messages.MAX_QUERIES + 1):
+            for _ in range(QUERIES_AT_ONCE + 1):
                 turns.release()
             assert (await late).log_index == node.venue.log_index
             await reader.close()
 
     asyncio.run(body())
+
+
+def test_pings_take_no_place_of_a_query_at_a_slow_node() -> None:
+    async def body() -> None:
+        async with asyncio.timeout(60), single_node() as node:
+            confirmed, waiting = asyncio.Event(), []
+
+            async def barrier() -> int:
+                waiting.append(1)
+                await confirmed.wait()
+                return node.venue.log_index
+
+            node.read_barrier = barrier  # type: ignore[method-assign]
+            reader = Reader(
+                [Address("127.0.0.1", node.port)],
+                OPERATOR,
+                timing=ClientTiming(),
+                random=random.Random(1),
+            )
+            asked = asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(40)))
+            await eventually(lambda: len(waiting) >= QUERIES_AT_ONCE)
+            for _ in range(2):
+                (await reader.connected()).ping()
+            await eventually(lambda: node.gateway.counters.queries >= len(waiting) + 2)
+            confirmed.set()
+            await asked
+            assert not any(node.gateway.counters.refusals)
+            await reader.close()
+
+    asyncio.run(body())
+
+
+def test_old_refusal_is_not_named_for_a_query_that_waits_at_a_node_again() -> None:
+    async def body() -> None:
+        async with asyncio.timeout(60), single_node(limits=GatewayLimits(queries=1)) as node:
+            turns = asyncio.Semaphore(0)
+
+            async def barrier() -> int:
+                await turns.acquire()
+                return node.venue.log_index
+
+            node.read_barrier = barrier  # type: ignore[method-assign]
+            timing = ClientTiming(reply=2)
+            reader = Reader(
+                [Address("127.0.0.1", node.port)], OPERATOR, timing=timing, random=random.Random(1)
+            )
+            first, second = (asyncio.ensure_future(reader.ask(messages.STATUS)) for _ in range(2))
+            await eventually(lambda: any(node.gateway.counters.refusals))
+            turns.release()
+            await first
+            with pytest.raises(NotConnectedError, match="the node is slow"):
+                await second
+            await reader.close()
+
+    asyncio.run(body())
+
+
+def test_code_of_a_newer_exchange_is_a_rejection_with_its_number() -> None:
+    with pytest.raises(RejectedError, match="UNKNOWN_9876: the exchange is newer") as rejection:
+        Reply(1, 9_876, 2, 3, 0, 0).accepted()
+
+    code = rejection.value.code
+    assert (code, code.name, isinstance(code, Code)) == (9_876, "UNKNOWN_9876", True)
+    assert "UNKNOWN_9876" in str(LoginRefusedError(Refusal.SESSION_NOT_OPENED, 9_876))
+    assert problem_of(rejection.value).code == "unknown_9876"
 
 
 def test_preview_matches_the_result_of_placing_the_order() -> None:

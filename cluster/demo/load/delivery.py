@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from struct import unpack_from
 from typing import Final, NamedTuple
 
+from quorumbook.client.display import member_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.replies import REPLY_SIZE
 
@@ -158,7 +159,9 @@ class Delivery:
     def codes(self) -> Counter[str]:
         """Return the number of commands with each result code, by name."""
         counted = Counter(self.code_numbers())
-        return Counter({Code(number).name: count for number, count in sorted(counted.items())})
+        return Counter(
+            {member_of(Code, number).name: count for number, count in sorted(counted.items())}
+        )
 
     def results(self) -> list[int]:
         """Return the result of each command: an order id or number, 0 for none."""

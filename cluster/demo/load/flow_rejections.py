@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple, Protocol
 
+from quorumbook.client.display import member_of
 from quorumbook.cluster.demo.load.flow import PLACE, REDUCE, FlowRow
 from quorumbook.cluster.demo.load.flow_frames import participant
 from quorumbook.node.domain.codes import Code
@@ -67,7 +68,8 @@ def explain_rejections(
     for one in sent:
         counted.update(_explain_session(one, accounts, log))
     return [
-        Rejection(Code(code).name, why, number) for (code, why), number in sorted(counted.items())
+        Rejection(member_of(Code, code).name, why, number)
+        for (code, why), number in sorted(counted.items())
     ]
 
 

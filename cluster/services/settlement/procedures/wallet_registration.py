@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.errors import LoginRefusedError, NotRegisteredError
-from quorumbook.client.explanations import EXPLANATIONS
+from quorumbook.client.explanations import explanation_of
 from quorumbook.client.wallet import KeyRegistry, Registered, Wallet
 from quorumbook.cluster.runtime.local.deployment import ensure_key, open_deployment, read_key
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -83,7 +83,9 @@ def approve(data: Path, file: Path, terms: ApprovalTerms, account: int, nonce: i
     try:
         return asyncio.run(run())
     except NotRegisteredError as error:
-        why = _WHY_NOT_APPROVED.get(error.code) or f"{error.code.name}: {EXPLANATIONS[error.code]}"
+        why = (
+            _WHY_NOT_APPROVED.get(error.code) or f"{error.code.name}: {explanation_of(error.code)}"
+        )
         raise DeploymentError(why) from error
 
 

@@ -16,7 +16,7 @@ from quorumbook.client import (
     SessionLostError,
     SessionOverError,
 )
-from quorumbook.client.explanations import EXPLANATIONS
+from quorumbook.client.explanations import explanation_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.protocol.refusals import Refusal
 
@@ -124,7 +124,7 @@ def code_name(code: Code) -> str:
 
 def explain(code: Code) -> str:
     """Return what a code means, "" for OK. It names no currency, because that may be play money."""
-    text = "" if code is Code.OK else EXPLANATIONS[code]
+    text = "" if code is Code.OK else explanation_of(code)
     return text.replace("1 micro-USDC", "0.000001").replace(" USDC", "")
 
 
@@ -154,7 +154,7 @@ def problem_of(error: ClientError) -> Problem:
 
 def _of_rejection(error: RejectedError) -> Problem:
     name, why = code_name(error.code), error.explanation
-    if why == EXPLANATIONS.get(error.code):  # Others have figures, such as the least withdrawal.
+    if why == explanation_of(error.code):  # Others have figures, such as the least withdrawal.
         why = explain(error.code)
     if error.code is Code.ORDER_WAITING:  # What is left after the delay can be cancelled.
         return refused(name, why, http_status=409, wait_ms=-(-error.delay_ns // 10**6))
