@@ -2,13 +2,15 @@
 
 import asyncio
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import takewhile
 from typing import Final
 
-from quorumbook.client import Client
-from quorumbook.client.pipelining import each
+from quorumbook.client import Client, ClientError
+from quorumbook.client.pipelining import each, each_after_first
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
 from quorumbook.cluster.runtime.catalogue.questions import is_question
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Kind, Subjects
@@ -36,8 +38,8 @@ from quorumbook.cluster.services.markets.texts import CatalogueAccess, is_correc
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-_EVENTS_AT_ONCE: Final = 4
-"""Opening an event takes about three times as many round trips as creating it."""
+_MARKETS_AT_ONCE: Final = 128
+"""A failure leaves about so many unfinished, until the import is repeated."""
 
 
 @dataclass(slots=True)
@@ -128,31 +130,42 @@ async def run_import(
     """
     await asyncio.to_thread(catalogue.prepare)
 
-    def describe(one: Listing) -> None:
+    def describe(listings: Sequence[Listing]) -> None:
         with catalogue.writing() as transaction:
-            steps.describe(transaction, planned.cluster_id, one, planned.pictures)
+            for one in listings:
+                steps.describe(transaction, planned.cluster_id, one, planned.pictures)
 
-    # Events are created in turn, so their numbers follow the file. Meanwhile earlier ones open.
-    turn, has_failed = asyncio.Lock(), False
+    async def finish(listings: Sequence[Listing]) -> None:
+        await asyncio.to_thread(describe, listings)
+        funded = [one for one in listings if one.unfinished and (funds_maker or one.plan.spares)]
+        await each_after_first(partial(fund, client), funded)
+        await steps.finish(client, *listings)
 
-    async def add(numbered: tuple[int, Listing]) -> None:
-        nonlocal has_failed
-        count, one = numbered
+    count = 0
+    for listings in _batches(planned.listings):
+        count += len(listings)
+        progress(f"event {count:,} of {len(planned.listings):,}: {listings[-1].plan.title}")
         try:
-            async with turn:
-                if has_failed:
-                    return
-                progress(f"event {count:,} of {len(planned.listings):,}: {one.plan.title}")
-                await steps.create(client, one)
-                await asyncio.to_thread(describe, one)
-            if one.unfinished and (funds_maker or one.plan.spares):
-                await fund(client, one)
-            await steps.finish(client, one)
-        except BaseException:
-            has_failed = True
+            await steps.create(client, *listings)
+        except Exception:
+            with suppress(ClientError):  # The first error has the cause.
+                await finish([*takewhile(lambda one: not one.missing, listings)])
             raise
+        await finish(listings)
 
-    await each(add, enumerate(planned.listings, start=1), _EVENTS_AT_ONCE)
+
+def _batches(listings: Sequence[Listing]) -> Iterator[list[Listing]]:
+    """Yield the events that share their round trips, in the order of the file."""
+    batch: list[Listing] = []
+    markets = 0
+    for one in listings:
+        batch.append(one)
+        markets += len(one.plan.with_spares)
+        if markets >= _MARKETS_AT_ONCE:
+            yield batch
+            batch, markets = [], 0
+    if batch:
+        yield batch
 
 
 async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:

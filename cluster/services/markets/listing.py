@@ -1,19 +1,22 @@
-"""Brings one event of a file into the cluster.
+"""Brings the events of a file into the cluster.
 
 Each step may be repeated, also by two programs at once. The cluster creates an event or a market
 once for each key. The times of a market come last, so a market that has them is complete.
 """
 
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import takewhile
 from typing import Final
 
-from quorumbook.client import Client, RejectedError
+from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.client.pipelining import each, each_after_first
-from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.pipelining import each, each_after_first, together
+from quorumbook.client.record_types.records import EventRecord, MarketRecord, StatusRecord
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.market_rules import give_grid, market_with_rules
@@ -49,6 +52,8 @@ class Listing:
     """By their planned name."""
     unfinished: set[str] = field(default_factory=set)
     """The markets that were created from a file and have no times yet."""
+    created: set[str] = field(default_factory=set)
+    """The markets that this program has just created, so they have no terms yet."""
     is_by_hand: bool = False
     """Whether the event was found by its name, not by its key."""
     safeguarded: set[str] = field(default_factory=set)
@@ -131,36 +136,70 @@ async def create_event(client: Client, listing: Listing) -> EventRecord:
     return listing.event
 
 
-async def create(client: Client, listing: Listing) -> None:
-    """Create what is missing, in the order of the plan. The markets stay closed to trading."""
-    plan, event = listing.plan, await create_event(client, listing)
+async def create(client: Client, *listings: Listing) -> None:
+    """Create what is missing, in the order of the plans. The markets stay closed to trading.
 
-    async def send(market: MarketPlan) -> tuple[str, str, bool]:
-        key = market_key(plan, market)
-        if market.rule is not None:
-            key = key_with_rule(event.name, market.name, market.rule)
-            listing.safeguarded.add(market.name)
-        reply = await client.admin.create_market(
-            event.number,
-            "" if market in plan.spares else market.name,
-            tick=market.terms.tick,
-            taker_fee_bps=market.terms.taker_fee_bps,
-            maker_fee_bps=market.terms.maker_fee_bps,
-            key=key,
-        )
-        return market.name, key, bool(reply.filled)
+    If an event cannot be created, those before it still get their markets.
+    """
+    try:
+        await _in_order(partial(create_event, client), [one for one in listings if not one.event])
+    except Exception:
+        with suppress(ClientError):  # The first error has the cause.
+            await _create_markets(client, [*takewhile(lambda one: one.event, listings)])
+        raise
+    await _create_markets(client, listings)
 
-    async def find(sent: tuple[str, str, bool]) -> tuple[str, MarketRecord, bool]:
-        name, key, has_existed = sent
-        record = await client.queries.market_by_key(key, of_staff=is_staff(client))
-        assert record is not None
-        return name, record, not has_existed or await is_unfinished(client, record)
 
-    # No other market may take the place of the first, which is "Other" in a tournament.
-    for name, record, is_new in await each(find, await each_after_first(send, listing.missing)):
-        listing.markets[name] = record
-        if is_new:
-            listing.unfinished.add(name)
+async def _in_order[Item](work: Callable[[Item], Awaitable[object]], items: Sequence[Item]) -> None:
+    """Do as `each_after_first`, but begin nothing once a failure is known."""
+    has_failed = False
+
+    async def attempt(item: Item) -> None:
+        nonlocal has_failed
+        try:
+            if not has_failed:
+                await work(item)
+        except Exception:
+            has_failed = True
+            raise
+
+    await each_after_first(attempt, items)
+
+
+async def _create_markets(client: Client, listings: Sequence[Listing]) -> None:
+    runs: list[list[tuple[Listing, MarketPlan]]] = [[]]
+    for listing in listings:
+        # No other market may take the place of the first, which is "Other" in a tournament.
+        if listing.plan.spares:
+            runs.append([])
+        runs[-1] += [(listing, market) for market in listing.missing]
+    for run in runs:
+        await _in_order(lambda missing: _create_market(client, *missing), run)
+
+
+async def _create_market(client: Client, listing: Listing, market: MarketPlan) -> None:
+    plan, event = listing.plan, listing.event
+    assert event is not None
+    key = market_key(plan, market)
+    if market.rule is not None:
+        key = key_with_rule(event.name, market.name, market.rule)
+        listing.safeguarded.add(market.name)
+    reply = await client.admin.create_market(
+        event.number,
+        "" if market in plan.spares else market.name,
+        tick=market.terms.tick,
+        taker_fee_bps=market.terms.taker_fee_bps,
+        maker_fee_bps=market.terms.maker_fee_bps,
+        key=key,
+    )
+    record = await client.queries.market_by_key(key, of_staff=is_staff(client))
+    assert record is not None
+    has_existed = bool(reply.filled)
+    if not has_existed:
+        listing.created.add(market.name)
+    if not has_existed or await is_unfinished(client, record):
+        listing.unfinished.add(market.name)
+    listing.markets[market.name] = record
 
 
 def describe(
@@ -191,21 +230,48 @@ def describe(
             show_repair(transaction, key[1], subjects, market)
 
 
-async def finish(client: Client, listing: Listing) -> None:
-    """Give the new markets their terms and times, and open those that are due."""
+class _Exchange:
+    """What finishing a market must know of the exchange. Markets share these queries."""
 
-    async def finish_market(market: MarketPlan) -> None:
+    def __init__(self, client: Client, status: StatusRecord, *, is_real: bool) -> None:
+        self.client, self.status, self.is_real = client, status, is_real
+        self._asking, self._answers = asyncio.Lock(), 0
+
+    async def now_ns(self) -> int:
+        """Return the log's time, from an answer that has come since the call."""
+        answers = self._answers
+        async with self._asking:
+            if answers == self._answers:
+                self.status = await self.client.queries.status(linearizable=True)
+                self._answers += 1
+        return self.status.stamp_ns
+
+
+async def finish(client: Client, *listings: Listing) -> None:
+    """Give the new markets their terms and times, and open those that are due."""
+    if not any(listing.unfinished for listing in listings):
+        return
+    status, is_real = await together(
+        client.queries.status(linearizable=True), has_real_money(client)
+    )
+    exchange = _Exchange(client, status, is_real=is_real)
+
+    async def finish_market(listing: Listing, market: MarketPlan) -> None:
         number = listing.markets[market.name].number
         try:
-            await _finish(client, number, market, opens=market not in listing.plan.spares)
+            await _set_terms(exchange, number, market, is_new=market.name in listing.created)
+            await _set_times(exchange, number, market, opens=market not in listing.plan.spares)
         except RejectedError:
             found = await client.queries.market(number)
             if found is None or await is_unfinished(client, found):
                 raise  # Otherwise another program was first, or the timer opens it.
         listing.unfinished.remove(market.name)
 
-    unfinished = [one for one in listing.sold.with_spares if one.name in listing.unfinished]
-    await each_after_first(finish_market, unfinished)
+    async def finish_event(listing: Listing) -> None:
+        unfinished = [one for one in listing.sold.with_spares if one.name in listing.unfinished]
+        await each_after_first(partial(finish_market, listing), unfinished)
+
+    await each(finish_event, listings)
 
 
 async def withdraw(client: Client, number: int) -> bool:
@@ -223,9 +289,9 @@ async def withdraw(client: Client, number: int) -> bool:
     return True
 
 
-async def _set_minimums(client: Client, number: int, market: MarketPlan) -> None:
-    terms = market.terms
-    is_usual = not terms.is_minimum_given and await has_real_money(client)
+async def _set_minimums(exchange: _Exchange, number: int, market: MarketPlan) -> None:
+    client, terms = exchange.client, market.terms
+    is_usual = not terms.is_minimum_given and exchange.is_real
     min_lots = MIN_LOTS if is_usual else terms.min_lots
     if min_lots or terms.min_value:
         known, rules = await market_with_rules(client, number)
@@ -234,21 +300,25 @@ async def _set_minimums(client: Client, number: int, market: MarketPlan) -> None
             await give_grid(client, number, known.tick, wanted)
 
 
-async def _finish(client: Client, number: int, market: MarketPlan, *, opens: bool) -> None:
-    status = await client.queries.status(linearizable=True)
+async def _set_terms(exchange: _Exchange, number: int, market: MarketPlan, *, is_new: bool) -> None:
+    client, status = exchange.client, exchange.status
     delay_ns = market.taker_delay_ns(status.stamp_ns)
     least_seconds = status.limits[Limit.CHALLENGE_SECONDS]
-    if await client.queries.taker_delay(number) != delay_ns:
+    if (0 if is_new else await client.queries.taker_delay(number)) != delay_ns:
         await client.admin.set_taker_delay(number, delay_ns)
-    await _set_minimums(client, number, market)
+    await _set_minimums(exchange, number, market)
     await client.admin.set_market_terms(
         number,
         challenge_seconds=max(least_seconds, market.terms.challenge_ns // NANOSECONDS_PER_SECOND),
         quorum=market.terms.quorum or None,
         rules_hash=rules_hash(market.texts.rules),
     )
+
+
+async def _set_times(exchange: _Exchange, number: int, market: MarketPlan, *, opens: bool) -> None:
+    client = exchange.client
     for margin in _MARGINS_SECONDS:
-        now_ns = (await client.queries.status(linearizable=True)).stamp_ns
+        now_ns = await exchange.now_ns()
         soon_ns = now_ns + margin * NANOSECONDS_PER_SECOND
         # Even a market that opens at once gets an opening time: this program may end right here.
         opens_ns, closes_ns = max(market.opens_ns, soon_ns) if opens else 0, market.closes_ns

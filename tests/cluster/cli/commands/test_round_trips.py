@@ -59,13 +59,13 @@ def test_outcomes_are_listed_together_and_in_their_order(terminal: Terminal) -> 
     assert waits.round_trips < MARKETS / 2
 
 
-def test_events_open_while_the_next_are_created(terminal: Terminal) -> None:
-    events = 30
+def test_events_are_listed_together_and_in_their_order(terminal: Terminal) -> None:
+    events = 150
     file = file_of(terminal, [f"Day {one},Rain on day {one},,," for one in range(events)])
     done, waits = counted(terminal, "market", "import", file)
     numbers = [one["market"] for one in done["markets"]]
     assert numbers == sorted(numbers)
-    assert waits.round_trips < 7 * events  # One after the other, each takes twelve.
+    assert waits.round_trips < events / 2  # One after the other, each takes twelve.
     assert counted(terminal, "market", "import", file, "--dry-run")[1].round_trips < events
     assert counted(terminal, "market", "list")[1].round_trips < events / 2
 
