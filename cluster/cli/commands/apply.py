@@ -152,10 +152,12 @@ def _listed(values: Iterable[str]) -> list[str]:
 
 def _on_this_machine(file: Path | None, data: Path, *, plan: bool, yes: bool) -> Result:
     """Change an exchange that `up` has made."""
-    from quorumbook.cluster.operations.deploy.beside import Beside
+    from quorumbook.cluster.operations.deploy.beside import Beside, changed_values
     from quorumbook.cluster.operations.deploy.description import Description, plan_in
+    from quorumbook.cluster.operations.deploy.saved_file import read_saved
     from quorumbook.cluster.operations.deploy.starting import start_exchange
     from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+    from quorumbook.cluster.runtime.output.failure import DeploymentError
 
     given = {name for name, value in click.get_current_context().params.items() if value}
     if file is None or given - _OF_A_MACHINE:
@@ -175,7 +177,14 @@ def _on_this_machine(file: Path | None, data: Path, *, plan: bool, yes: bool) ->
         print_lines(*lines, err=True)
         if not yes:
             require_yes("Apply this file?")
-        started = start_exchange(data, description)
+        try:
+            started = start_exchange(data, description)
+        except DeploymentError as error:
+            if applied := changed_values(beside.before, read_saved(data)):
+                raise DeploymentError(
+                    f"{error}. This part is applied: {'; '.join(applied)}"
+                ) from error
+            raise
         resume_autostart(data)
     if started.failures:
         raise click.ClickException(f"{'; '.join(started.failures)}; the nodes run without it")

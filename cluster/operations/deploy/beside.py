@@ -59,6 +59,16 @@ from quorumbook.config.text_files import parse_toml
 from quorumbook.node.domain.limits import Limit
 
 
+def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
+    """Return a line for each value that a file has lost or gained."""
+    old, new = (
+        [f"{name} = {value}" for name, value in dotted(parse_toml(saved_text(file))).items()]
+        for file in (before, after)
+    )
+    lost = [f"- {line}" for line in old if line not in new]
+    return lost + [f"+ {line}" for line in new if line not in old]
+
+
 @dataclass(slots=True)
 class Beside:
     """Runs them, and waits for all of them."""
@@ -101,12 +111,7 @@ class Beside:
 
     def differences(self, root: Path) -> list[str]:
         """Return a line for each value and each named file that changes."""
-        old, new = (
-            [f"{name} = {value}" for name, value in dotted(parse_toml(saved_text(file))).items()]
-            for file in (self.before, self.file)
-        )
-        changed = [f"- {line}" for line in old if line not in new]
-        changed += [f"+ {line}" for line in new if line not in old]
+        changed = changed_values(self.before, self.file)
         kept = read_named_files(root, self.before, {})
         changed += [
             f"{name} changes."

@@ -255,6 +255,12 @@ def test_trial_takes_its_file_again_and_a_wrong_markets_file_changes_nothing(
         assert "would be created: 1" in terminal("apply", str(file), "--plan")["plan"][-1]
         terminal("apply", str(file), "--yes")
         assert len(read(terminal.data, lambda client: client.queries.markets())) == 2
+
+        # With new limits, only the import can tell that a row is wrong.
+        file.write_text(f"{text}[limits]\nrate_refill = 77\n")
+        markets.write_text(f"{markets.read_text()}Hail,Ever?,2020-01-01 00:00 UTC\n")
+        refusal = one_line(terminal("apply", str(file), "--yes", code=1))
+        assert re.search("has passed.*This part is applied.*limits.rate_refill = 77", refusal)
     finally:
         terminal.invoke(["down", "--data", str(terminal.data)])
 
