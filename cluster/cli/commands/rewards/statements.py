@@ -74,7 +74,7 @@ def verify(file: Path, *, data: Path) -> Result:
     day, digest = day_text(claimed.terms.day_ns), claimed.terms.secret_hash().hex()
     rows = [(f"0x{who}", *what, usdc(a), usdc(b)) for who, *what, a, b in wrong]
     table = Table(("wallet", "kind", "market", "stated", "by the log"), rows[:_SHOWN_DIFFERENCES])
-    verdict = "the amounts differ from" if wrong else "all amounts agree with"
+    verdict = f"{len(wrong):,} of the amounts differ from" if wrong else "all amounts agree with"
     return Result(
         {"day": day, "secret_hash": digest, "total": due.total(), "differences": wrong},
         *([table] if wrong else []),

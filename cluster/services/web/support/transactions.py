@@ -41,7 +41,9 @@ def explain_transaction(name: str, vault: VaultRecord, usdc: str) -> Steps[list[
     effects += [_payment(log) for log in own if log["topics"][0] == _topic("WithdrawalPaid")]
     deposited = sum(amount for *_, amount in deposits)
     effects += _transfers(receipt["logs"], vault.address, _address(usdc), deposited)
-    return effects[:EFFECTS_MAX] or [Effect(sender, "the transaction has moved no USDC")]
+    if (more := len(effects) - EFFECTS_MAX) > 0:
+        effects[EFFECTS_MAX:] = [Effect(sender, f"{more:,} more payments are not shown")]
+    return effects or [Effect(sender, "the transaction has moved no USDC")]
 
 
 def deposit_stage(entry: int, vault: VaultRecord) -> str:

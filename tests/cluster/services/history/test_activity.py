@@ -336,7 +336,7 @@ def test_returned_withdrawal_is_no_deposit(address: str, *, restarts: bool) -> N
     account = venue.venue.state.accounts_by_address.get(address_of(7)).number
     for amount in (20 * USDC, 3 * USDC):
         venue.execute(accounts.WithdrawRequest(account, amount))
-    venue.flush()
+        venue.flush()
     venue.report_entry(venue.vault.return_withdrawal(0))
     replay, events = Venue(venue.genesis), b""
     for index, group in venue.log:
