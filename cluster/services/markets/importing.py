@@ -199,7 +199,10 @@ async def check_terms(client: Client, markets: list[MarketPlan], status: StatusR
             raise error("fees", f"the exchange allows up to {limits[Limit.FEE_BPS]} bps")
         least_seconds, least_quorum = limits[Limit.CHALLENGE_SECONDS], limits[Limit.RESOLVER_QUORUM]
         if terms.is_challenge_given and terms.challenge_ns < least_seconds * NANOSECONDS_PER_SECOND:
-            raise error("challenge", f"the exchange needs at least {least_seconds}s")
+            raise error(
+                "challenge",
+                f"the exchange needs at least {least_seconds}s, its `challenge_seconds`",
+            )
         if 0 < terms.quorum < least_quorum:
             raise error("quorum", f"the exchange needs at least {least_quorum}")
         try:
