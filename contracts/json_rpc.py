@@ -12,9 +12,9 @@ from http import HTTPStatus
 from http.client import responses
 from typing import Any, Final, NamedTuple
 
-import orjson
 from web3._utils.encoding import FriendlyJsonSerde, Web3JsonEncoder
 
+from quorumbook.config.json_text import decode_json
 from quorumbook.config.outgoing.messages import Answer as Reply
 from quorumbook.config.outgoing.messages import Request, Retry
 from quorumbook.config.outgoing.retries import retry_after_s
@@ -180,8 +180,8 @@ class JsonRpc:
     def _answers(self, reply: Reply, numbers: Sequence[int]) -> list[Answer]:
         """Return what a reply says to the requests with these numbers."""
         try:
-            told = orjson.loads(reply.content)
-        except orjson.JSONDecodeError as error:
+            told = decode_json(reply.content)
+        except ValueError as error:
             self._check_status(reply, "")
             if reply.content.lstrip()[:1] in {b"{", b"["}:
                 raise NodeError("ends its answer in the middle") from error

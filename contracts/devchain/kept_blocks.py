@@ -3,8 +3,7 @@
 from pathlib import Path
 from typing import Any, Final
 
-import orjson
-
+from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.contracts.devchain.blocks import Blocks
 
 
@@ -28,7 +27,7 @@ class KeptBlocks:
         for line in lines:
             if not line.endswith(b"\n"):
                 break  # The chain was killed while it wrote this one.
-            block: dict[str, Any] = orjson.loads(line)
+            block: dict[str, Any] = decode_json(line)
             transactions = [bytes.fromhex(one) for one in block["transactions"]]
             self._blocks.repeat(block["seconds"], block["base_fee"], transactions)
             whole += len(line)
@@ -44,7 +43,7 @@ class KeptBlocks:
         if undone:
             self._next = 1
         lines = [
-            orjson.dumps(
+            encode_json(
                 {
                     "seconds": block.seconds,
                     "base_fee": block.base_fee,

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-import orjson
 from aiohttp import web
 from eth_keys.datatypes import PrivateKey
 
+from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.contracts.devchain.accounts import WEI, development_keys
 from quorumbook.contracts.devchain.blocks import Blocks
 from quorumbook.contracts.devchain.kept_blocks import KeptBlocks
@@ -90,13 +90,13 @@ async def _make_blocks(
 
 async def _respond(methods: Methods, request: web.Request) -> web.Response:
     try:
-        asked = orjson.loads(await request.read())
-    except orjson.JSONDecodeError:
+        asked = decode_json(await request.read())
+    except ValueError:
         return web.Response(status=400, text="this is not JSON\n")
     answered = (
         [_one(methods, one) for one in asked] if isinstance(asked, list) else _one(methods, asked)
     )
-    body = orjson.dumps(answered)
+    body = encode_json(answered)
     return web.Response(body=body, content_type="application/json", headers=_FOR_BROWSERS)
 
 

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-import orjson
 from blake3 import blake3
 
+from quorumbook.config.json_text import decode_json
 from quorumbook.node.telemetry.admin_command_log import ACT, COMPLETE, MISSING
 from quorumbook.node.telemetry.audit_file import BEGUN, HASH_TAIL, HEAD_NAME, NO_HASH
 from quorumbook.node.telemetry.audit_logs import ACTS, LOGINS
@@ -44,7 +44,7 @@ def read_lines(folder: Path) -> Iterator[dict[str, Any]]:
     """
     for _, line in _raw_lines(folder):
         try:
-            facts = orjson.loads(line)
+            facts = decode_json(line)
         except ValueError:
             continue
         if isinstance(facts, dict):
@@ -121,7 +121,7 @@ def _follow(folder: Path, expected: list[Head]) -> AuditLogReport:
 
 def _parse(line: bytes) -> dict[str, Any] | None:
     try:
-        facts = orjson.loads(line)
+        facts = decode_json(line)
         is_line = isinstance(facts["number"], int) and len(bytes.fromhex(facts["hash"])) == 32
         return facts if is_line and isinstance(facts["event"], str) else None
     except ValueError, KeyError, TypeError:

@@ -11,10 +11,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
-import orjson
 from blake3 import blake3
 
 from quorumbook.config.durable_files import open_to_append, sync_folder
+from quorumbook.config.json_text import decode_json
 from quorumbook.node.telemetry.disk_reserve import room_for_others
 from quorumbook.node.telemetry.json_lines import json_line
 
@@ -93,7 +93,7 @@ class AuditFile:
             return True
         end = content.rindex(b"\n") + 1
         try:
-            line = orjson.loads(content[content.rfind(b"\n", 0, end - 1) + 1 : end])
+            line = decode_json(content[content.rfind(b"\n", 0, end - 1) + 1 : end])
             self.number, self._hash = int(line["number"]), bytes.fromhex(line["hash"])
         except ValueError, KeyError, TypeError:
             self.number = int(files[-1].stem)  # Not ours any more; the next file has a new name.

@@ -8,9 +8,9 @@ from dataclasses import asdict
 from http import HTTPStatus
 from typing import Any, Final
 
-import orjson
 from prometheus_client import CollectorRegistry, make_wsgi_app
 
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.environment import real_environment
 from quorumbook.node.telemetry.http_server import Answer, HttpServer, Request
 from quorumbook.node.telemetry.metrics import NodeCollector, ProcessMetrics
@@ -73,7 +73,7 @@ class OperatorPage:
         if request.path == "/metrics":
             return self._answer_metrics(request)
         if request.path == "/status":
-            body = orjson.dumps(status_of(self._read()), option=orjson.OPT_NON_STR_KEYS)
+            body = encode_json(status_of(self._read()))
             return Answer(HTTPStatus.OK, [("Content-Type", "application/json")], body)
         if request.path not in {"/livez", *_READY}:
             return _text(HTTPStatus.NOT_FOUND, _USAGE)

@@ -6,7 +6,6 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 
 import click
-import orjson
 
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction, open_database
@@ -21,6 +20,7 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.webhooks.settings import FOLDER, SETTINGS, Receiver, load_webhooks
 from quorumbook.cluster.services.webhooks.signing import read_secrets
+from quorumbook.config.json_text import decode_json
 from quorumbook.config.key_files import KeyReadError
 
 _FAILURES = (ClientError, KeyReadError)
@@ -92,7 +92,7 @@ def status(*, data: Path) -> Result:
         {
             "receiver": name,
             "waiting": event.length if event else 0,
-            "first": {"id": event.id, **orjson.loads(event.body)} if event else None,
+            "first": {"id": event.id, **decode_json(event.body)} if event else None,
             "failure": (event.failure if event else "") or None,
         }
         for name, event in firsts.items()
@@ -123,7 +123,7 @@ def skip(receiver: str, event_id: str, *, data: Path) -> Result:
     with _queues(data, read_only=False) as transaction:
         _receiver(data, receiver)
         event = queues.skip(transaction, receiver, event_id)
-    fields = {"receiver": receiver, "id": event.id, **orjson.loads(event.body)}
+    fields = {"receiver": receiver, "id": event.id, **decode_json(event.body)}
     return Result(fields, f"{receiver} will not get this event: {event.body.decode()}")
 
 

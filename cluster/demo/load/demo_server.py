@@ -15,13 +15,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Final
 from urllib.parse import unquote
 
-import orjson
-
 from quorumbook.cluster.demo.load.demo_cluster import DemoCluster
 from quorumbook.cluster.demo.load.simulated_league import SimulatedLeague
 from quorumbook.cluster.operations.deploy.programs import WEB
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, Deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.config.json_text import encode_json
 
 PORT: Final = 99
 """Above the base port."""
@@ -98,7 +97,7 @@ class _Handler(BaseHTTPRequestHandler):
         return secrets.compare_digest(given, f"Bearer {self.server.token}".encode())
 
     def _answer(self, status: HTTPStatus, body: object) -> None:
-        content = orjson.dumps(body)
+        content = encode_json(body)
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(content)))

@@ -8,9 +8,10 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, Literal, NamedTuple
 
-import orjson
+import msgspec
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.config.json_text import decode_json
 
 SCHEMA: Final = "web_moderation"
 REQUESTS: Final = "web_moderation_requests"
@@ -217,12 +218,12 @@ def note_restore(transaction: Transaction) -> None:
 
 
 def _json(values: Mapping[str, Any]) -> str:
-    return orjson.dumps(dict(values), option=orjson.OPT_SORT_KEYS).decode()
+    return msgspec.json.encode(dict(values), order="sorted").decode()
 
 
 def _requests(transaction: Transaction, condition: str, values: Sequence[object]) -> list[Request]:
     query = f"SELECT {', '.join(Request._fields)} FROM {REQUESTS} WHERE {condition}"  # noqa: S608 - names from the program
     return [
-        Request._make((*row[:2], bytes(row[2]), *row[3:7], *map(orjson.loads, row[7:])))
+        Request._make((*row[:2], bytes(row[2]), *row[3:7], *map(decode_json, row[7:])))
         for row in transaction.rows(query, values)
     ]

@@ -8,12 +8,12 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 import msgspec
-import orjson
 from blake3 import blake3
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.parsing.titles import check_title
+from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.node.domain.terms import MarketState
 
 LOST: Final = "lost"
@@ -219,7 +219,7 @@ def _changes(before: Entry, after: Entry, name: str) -> str:
 
     A text that was changed back stays in the record, because somebody may have traded meanwhile.
     """
-    changes = orjson.loads(before.get("changes") or "{}")
+    changes = decode_json(before.get("changes") or "{}")
     # Orders name the last edit that they have seen, so its time must rise even if the clock falls.
     now_ns = max([time.time_ns(), *(one["at_ns"] + 10**6 for one in changes.values())])
     for field in _BINDING:
@@ -229,7 +229,7 @@ def _changes(before: Entry, after: Entry, name: str) -> str:
             earlier = changes.pop(field, None)
             texts = {"before": earlier["before"], "previous": old} if earlier else {"before": old}
             changes[field] = {**texts, "at_ns": now_ns}
-    return orjson.dumps(changes).decode() if changes else ""
+    return encode_json(changes).decode() if changes else ""
 
 
 def hide_earlier_texts(
@@ -240,9 +240,9 @@ def hide_earlier_texts(
     if written := own_entry(transaction, kind, number, subjects).get("changes"):
         hidden = {
             field: {"before": HIDDEN, "at_ns": one["at_ns"]}
-            for field, one in orjson.loads(written).items()
+            for field, one in decode_json(written).items()
         }
-        changes = {"changes": orjson.dumps(hidden).decode()}
+        changes = {"changes": encode_json(hidden).decode()}
         write_entry(transaction, kind, number, changes, subjects, is_original=True)
 
 

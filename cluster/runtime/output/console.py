@@ -14,10 +14,9 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Any, Final
 
-import orjson
-
 from quorumbook.cluster.runtime.output import failure
 from quorumbook.cluster.runtime.output.visible_text import visible, visible_json
+from quorumbook.config.json_text import encode_json
 
 CURRENCY_FILE: Final = "currency"
 """In a cluster's folder. It names the play money."""
@@ -36,7 +35,7 @@ def print_json(content: Mapping[str, Any] | Sequence[Any]) -> None:
     """Print one JSON value on one line, with a text form of each number that jq may round."""
     from quorumbook.client.wide_numbers import with_text_forms  # Loads the client, which is slow.
 
-    _write(visible_json(orjson.dumps(with_text_forms(content), option=orjson.OPT_NON_STR_KEYS)))
+    _write(visible_json(encode_json(with_text_forms(content))))
 
 
 def print_table(title: str, columns: Sequence[str], rows: Iterable[Sequence[object]]) -> None:

@@ -3,11 +3,10 @@
 from http import HTTPStatus
 from typing import Final
 
-import orjson
-
 from quorumbook.cluster.runtime.local.status import TIMEOUT_SECONDS
 from quorumbook.cluster.runtime.output.visible_text import visible
 from quorumbook.config import Endpoint
+from quorumbook.config.json_text import decode_json
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 OK: Final = "ok"
@@ -25,7 +24,7 @@ def ask_health(address: Endpoint, path: str = "/readyz") -> str:
         return NO_ANSWER
     text = answer.content.decode(errors="replace").strip()
     try:  # A web process lists its checks, and is ready while some of them fail.
-        said = orjson.loads(text)
+        said = decode_json(text)
         if failed := ", ".join(name for name, is_ok in said["checks"].items() if not is_ok):
             return visible(f"{said['status']}: {failed}")
         text = str(said["status"])

@@ -14,7 +14,6 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, suppress
 from typing import Any, Final, Self
 
-import orjson
 import structlog
 
 from quorumbook.cluster.services.history.nats_connection import (
@@ -30,6 +29,7 @@ from quorumbook.cluster.services.history.publisher import (
     Message,
     Position,
 )
+from quorumbook.config.json_text import decode_json, encode_json
 
 PREFIX: Final = "quorumbook"
 BOOKMARKS: Final = "quorumbook-bookmarks"
@@ -123,7 +123,7 @@ class NatsBroker:
         """Return the position of a message that is gone."""
         with suppress(NotFoundError):
             saved = await self._stream.get_last_msg(BOOKMARKS, f"{BOOKMARKS}.{feed}")
-            at, log_index, ordinal, stamp_ns = orjson.loads(saved.data)
+            at, log_index, ordinal, stamp_ns = decode_json(saved.data)
             if at <= sequence:
                 return Bookmark(Position(log_index, ordinal), stamp_ns, sequence - at)
         raise BrokerSetupError(
@@ -132,7 +132,7 @@ class NatsBroker:
         )
 
     async def _save(self, feed: str, sequence: int, bookmark: Bookmark) -> None:
-        content = orjson.dumps([sequence, *bookmark.position, bookmark.stamp_ns])
+        content = encode_json([sequence, *bookmark.position, bookmark.stamp_ns])
         async with self._connection.errors_named():
             await self._stream.publish(f"{BOOKMARKS}.{feed}", content)
 
@@ -204,7 +204,7 @@ def _check(config: Any, feed: str, wanted: dict[str, float]) -> None:  # noqa: A
 
 def _bookmark_of(feed: str, message: Any) -> Bookmark:  # noqa: ANN401
     try:
-        event = orjson.loads(message.data)
+        event = decode_json(message.data)
         return Bookmark(Position(event["log_index"], event["ordinal"]), event["stamp_ns"])
     except (ValueError, KeyError, TypeError) as error:
         raise BrokerSetupError(

@@ -12,7 +12,6 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from typing import Any, Final, NamedTuple, Protocol
 
-import orjson
 import structlog
 
 from quorumbook.client import ClientError
@@ -25,6 +24,7 @@ from quorumbook.client.history.source import require_readable
 from quorumbook.client.names import text_of
 from quorumbook.client.wide_numbers import with_text_forms
 from quorumbook.cluster.services.history.progress import PublisherProgress
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.event_routes import behind_position
@@ -254,6 +254,6 @@ def message_of(feed: str, event: Event) -> Message:
     # A broker keeps each topic in memory, so parlays share one.
     name = "parlays" if header.stream >= FIRST_PARLAY else str(header.stream)
     stream = () if feed == FEEDS[VENUE] else (name,)
-    body = orjson.dumps(with_text_forms(fields))
+    body = encode_json(with_text_forms(fields))
     position = Position(header.log_index, header.ordinal)
     return Message(position, (feed, *stream, kind), body, header.stamp_ns)

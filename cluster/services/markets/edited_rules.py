@@ -10,8 +10,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-import orjson
-
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number
 from quorumbook.client.pipelining import each
@@ -28,6 +26,7 @@ from quorumbook.cluster.services.markets.safeguards import (
 from quorumbook.cluster.services.markets.secret_addresses import comparable
 from quorumbook.cluster.services.markets.sports.false_matches import listed_rules
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.config.json_text import decode_json
 
 _ADVICE: Final = (
     "That could change its result: undo the edit, or remove the market from the file and resolve "
@@ -102,7 +101,7 @@ async def check_catalogue(
         stored = entries.get((Kind.MARKET.value, one.number), {}).get("resolver_rule")
         if not stored:
             continue
-        first = orjson.loads(stored)
+        first = decode_json(stored)
         first["source"] = comparable(first["source"])  # An earlier version has kept its secrets.
         rule, _ = await _rule_and_key(client, one)
         for column, value in rule_columns(rule).items():

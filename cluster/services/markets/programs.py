@@ -3,8 +3,9 @@
 from pathlib import Path
 from typing import Final
 
-import orjson
 from blake3 import blake3
+
+from quorumbook.config.json_text import decode_json, encode_json
 
 CREATOR: Final = "creator"
 """The name of the key with which markets are imported and scheduled."""
@@ -14,7 +15,7 @@ RECORD: Final = "markets.json"
 def remembered_file(root: Path) -> Path | None:
     """Return the markets file with which a cluster was last started."""
     try:
-        return Path(orjson.loads((root / RECORD).read_bytes())["file"])
+        return Path(decode_json((root / RECORD).read_bytes())["file"])
     except FileNotFoundError:
         return None
 
@@ -23,7 +24,7 @@ def record_of(path: Path, copy: Path | None = None) -> bytes:
     """Return the record for a file as it, or its copy, is now; nothing if it cannot be read."""
     try:
         digest = blake3((copy or path).read_bytes()).hexdigest()
-        return orjson.dumps({"file": str(path), "hash": digest})
+        return encode_json({"file": str(path), "hash": digest})
     except OSError:
         return b""
 

@@ -12,14 +12,13 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Final
 
-import orjson
-
 from quorumbook.client.market_rules import KeyWithDetail, key_number
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan, Rule
 from quorumbook.cluster.services.markets.second_source import second_table
 from quorumbook.cluster.services.markets.source import give_up_ns, is_simulated, parse_source
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 HALF: Final = PRICE_SCALE // 2
@@ -151,7 +150,7 @@ def rule_columns(rule: Rule) -> dict[str, str]:
 def key_with_rule(event: str, market: str, rule: Rule) -> str:
     """Return the key with which a new market is created, from the names in the log."""
     key = KeyWithDetail(_plain_key(event, market))
-    key.detail = orjson.dumps(rule_columns(safeguarded(rule))).decode()
+    key.detail = encode_json(rule_columns(safeguarded(rule))).decode()
     return key
 
 

@@ -6,8 +6,6 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Final
 
-import orjson
-
 from quorumbook.client.history.database import (
     POSTGRESQL,
     Database,
@@ -33,6 +31,7 @@ from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.cluster.services.markets.safeguards import rule_columns
 from quorumbook.cluster.services.markets.secret_addresses import comparable, public, without_keys
 from quorumbook.cluster.services.markets.source import repair_text, source_in_use
+from quorumbook.config.json_text import decode_json, encode_json
 
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=5.0)
 
@@ -109,10 +108,10 @@ def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:
     if market and market.rule and market.rule.above is not None and not market.rule.range:
         entry["price_to_beat"] = f"{market.rule.above:f}"
     if market and market.rule:
-        entry["resolver_rule"] = orjson.dumps(rule_columns(market.rule)).decode()
+        entry["resolver_rule"] = encode_json(rule_columns(market.rule)).decode()
     if market and (match := market.match):
         rule = {"source": market.texts.source, "match": match.rule, "sides": match.sides}
-        entry["resolver_rule"] = orjson.dumps(rule | {"teams": match.names}).decode()
+        entry["resolver_rule"] = encode_json(rule | {"teams": match.names}).decode()
     return entry
 
 
@@ -150,7 +149,7 @@ def add_texts(
 
 def _without_secrets(known: Entry) -> Entry:
     """Return new texts for those in which an earlier version has published a secret."""
-    link, rule = known.get("source_url", ""), orjson.loads(known.get("resolver_rule") or "{}")
+    link, rule = known.get("source_url", ""), decode_json(known.get("resolver_rule") or "{}")
     texts = {
         "source": without_keys(known.get("source", "")),
         "source_url": link if without_keys(link) == link else "",
@@ -159,7 +158,7 @@ def _without_secrets(known: Entry) -> Entry:
         if link and public(link) != link and f" of {link}" in rule["source"]:
             texts["source_url"] = ""
         rule["source"] = comparable(rule["source"])
-        texts["resolver_rule"] = orjson.dumps(rule).decode()
+        texts["resolver_rule"] = encode_json(rule).decode()
     return {name: text for name, text in texts.items() if text != known.get(name, "")}
 
 

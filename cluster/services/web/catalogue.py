@@ -8,7 +8,6 @@ from contextlib import suppress
 from functools import lru_cache
 from typing import Final, NamedTuple
 
-import orjson
 import structlog
 
 from quorumbook.client import ClientError
@@ -50,6 +49,7 @@ from quorumbook.cluster.services.web.views.about import (
     SeriesPeriod,
     TextChange,
 )
+from quorumbook.config.json_text import decode_json
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
 
@@ -98,7 +98,7 @@ def _keys(numbers: _Numbers) -> set[Key]:
 
 
 def _text_changes(entry: Entry, name: str) -> Iterator[TextChange]:
-    for field, one in orjson.loads(entry["changes"] or "{}").items():
+    for field, one in decode_json(entry["changes"] or "{}").items():
         usual = name if field == "title" else ""
         first, now = one["before"] or usual, entry.get(field) or usual
         yield TextChange(field, first, one["at_ns"] // MS, one.get("previous"), first == now)
@@ -114,7 +114,7 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         # Whoever rewrites a title in the database can rewrite its record of changes, too.
         others = (one for one in changes if one.field != "title")
         changes = (TextChange("title", name, int(entry["changed_at"] or 0) // MS), *others)
-    period, rule = None, orjson.loads(entry["resolver_rule"] or "{}")
+    period, rule = None, decode_json(entry["resolver_rule"] or "{}")
     sides, title = checked_names(name, title, rule)
     if entry["series"]:
         start, end = int(entry["period_start"]), int(entry["period_end"])
@@ -133,7 +133,7 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         game_start_ns=int(entry["game_start"] or 0),
         evidence=tuple(
             (one["price"], Evidence(digest, one["text"]))
-            for digest, one in orjson.loads(entry["evidence"] or "{}").items()
+            for digest, one in decode_json(entry["evidence"] or "{}").items()
             if not digest.startswith((RULES_PREFIX, NOTE_PREFIX))
         ),
         note_texts=note_texts(entry),

@@ -7,14 +7,13 @@ batch only if it agrees with the inbox, so a deposit is final once its batch is.
 from collections.abc import Sequence
 from typing import Final
 
-import orjson
-
 from quorumbook.client.event_types.vault_events import BatchCut, BatchesSettled
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.services.webhooks.notices import Notice
 from quorumbook.cluster.services.webhooks.queues import KEPT
 from quorumbook.cluster.services.webhooks.recorded_log import Logged
 from quorumbook.cluster.services.webhooks.settings import Topic
+from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.node.domain.events import EventType
 
 KINDS: Final = frozenset({EventType.BATCH_CUT, EventType.BATCHES_SETTLED})
@@ -29,7 +28,7 @@ def follow_deposits(
         if notice.type == Topic.DEPOSIT_CREDITED and not notice.data["is_final"]:
             transaction.execute(
                 "INSERT INTO webhook_deposits VALUES (?, ?, ?, 0, 0, 0)",
-                (notice.data["deposit"], orjson.dumps(notice.data), notice.mark.log_index),
+                (notice.data["deposit"], encode_json(notice.data), notice.mark.log_index),
             )
     final = []
     for mark, event in events:
@@ -46,7 +45,7 @@ def follow_deposits(
                 (mark.log_index, event.final),
             )
             final += [
-                Notice(mark, Topic.DEPOSIT_FINAL, orjson.loads(data) | {"is_final": True}, deposit)
+                Notice(mark, Topic.DEPOSIT_FINAL, decode_json(data) | {"is_final": True}, deposit)
                 for deposit, data in sorted(rows)
             ]
     if final:

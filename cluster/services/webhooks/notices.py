@@ -4,8 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-import orjson
-
 from quorumbook.client.event_types.private_events import Deposited, OrderFilled, WithdrawalChanged
 from quorumbook.client.event_types.public_events import MarketStateChanged
 from quorumbook.client.event_types.vault_events import InboxConsumed
@@ -18,6 +16,7 @@ from quorumbook.cluster.services.web.support.users import users_of
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.services.webhooks.recorded_log import Logged
 from quorumbook.cluster.services.webhooks.settings import Topic, WebhookSettings
+from quorumbook.config.json_text import encode_json
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.terms import (
@@ -65,7 +64,7 @@ class Notice(NamedTuple):
     def body(self) -> bytes:
         """The JSON that is sent."""
         timestamp = at_text(self.mark.stamp_ns)
-        return orjson.dumps({"type": self.type, "timestamp": timestamp, "data": self.data})
+        return encode_json({"type": self.type, "timestamp": timestamp, "data": self.data})
 
 
 def notices_of(

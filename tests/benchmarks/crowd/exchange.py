@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 import click
-import orjson
 
 from quorumbook.chaos.measure.cluster import temporary_cluster
 from quorumbook.client.history import History
@@ -26,6 +25,7 @@ from quorumbook.cluster.runtime.local.side_processes import running, stop_side_p
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import protect_cluster
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
+from quorumbook.config.json_text import decode_json
 from tests.benchmarks.crowd import filling
 from tests.benchmarks.crowd.past import add_past
 from tests.benchmarks.crowd.size import Size
@@ -137,7 +137,7 @@ def run_command(root: Path, *words: object) -> Any:
     command = [str(one) for one in (program, *words, "--data", root, "--json")]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
-    return orjson.loads(done.stdout)
+    return decode_json(done.stdout)
 
 
 @contextmanager

@@ -5,10 +5,12 @@ import os
 import signal
 import subprocess
 import sys
+from http import HTTPStatus
 from pathlib import Path
 from queue import SimpleQueue
 from threading import get_ident
 
+import msgspec
 import pytest
 
 from quorumbook.node.audit.trail import read_lines, verify_audit_log
@@ -124,6 +126,21 @@ def test_log_line_accepts_surrogates_bytes_and_large_integers() -> None:
     line = json_line({"file": "a\udcff\x1b", "amount": 1 << 70, "key": b"\x01"}, repr)
 
     assert json.loads(line) == {"file": "a\udcff\x1b", "amount": 1 << 70, "key": repr(b"\x01")}
+
+
+def test_log_line_has_only_the_repr_of_what_is_no_json() -> None:
+    class Login(msgspec.Struct):
+        password: str
+
+        def __repr__(self) -> str:
+            return "a login"
+
+    line = json_line({"all": [Login("hidden"), b"\1", {1}, ("a", HTTPStatus.OK)], "by": {2: None}})
+
+    assert json.loads(line) == {
+        "all": ["a login", repr(b"\1"), "{1}", ["a", 200]],
+        "by": {"2": None},
+    }
 
 
 def test_audit_line_escapes_control_characters_and_still_verifies(tmp_path: Path) -> None:

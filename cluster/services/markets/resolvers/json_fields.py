@@ -9,8 +9,6 @@ from decimal import Decimal
 from difflib import get_close_matches
 from typing import Final
 
-import orjson
-
 from quorumbook.cluster.services.markets.resolvers.reading import (
     BrokenSourceError,
     NoAccessError,
@@ -18,6 +16,7 @@ from quorumbook.cluster.services.markets.resolvers.reading import (
     SourceFailedError,
 )
 from quorumbook.cluster.services.markets.source import JsonAddress, with_time
+from quorumbook.config.json_text import decode_json
 
 FINAL_WORDS: Final = frozenset(
     {
@@ -62,7 +61,7 @@ def read_document(content: bytes) -> object:
     """Return a document with its numbers as texts: a float would lose digits."""
     try:
         text = content.decode("utf-8-sig")
-        orjson.loads(text)  # It is stricter: it refuses NaN and deep nesting.
+        decode_json(text)  # It is stricter: it refuses NaN and deep nesting.
         return json.loads(text, parse_float=str, parse_int=str)
     except (ValueError, RecursionError) as error:
         kind = BrokenSourceError if content.lstrip().startswith(b"<") else SourceFailedError

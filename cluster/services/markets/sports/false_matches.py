@@ -8,14 +8,13 @@ The catalogue, which that key cannot write, shows that the scheduler has seen th
 import asyncio
 from dataclasses import replace
 
-import orjson
-
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number, rules_hash
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects
 from quorumbook.cluster.services.markets.directory import Listed
 from quorumbook.cluster.services.markets.listing import event_key, market_key
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
+from quorumbook.config.json_text import decode_json
 
 
 class ForeignMarketError(Exception):
@@ -62,7 +61,7 @@ async def listed_rules(
     subjects = Subjects(cluster_id, events, {one.number: one.record for one in listed})
     entries = await asyncio.to_thread(catalogue.entries, subjects) if listed else {}
     rules = {
-        number: orjson.loads(entry["resolver_rule"] or "{}").get("match")
+        number: decode_json(entry["resolver_rule"] or "{}").get("match")
         for (kind, number), entry in entries.items()
         if kind == Kind.MARKET.value
     }

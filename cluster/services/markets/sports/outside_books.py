@@ -7,8 +7,6 @@ from collections.abc import Container, Mapping, Sequence
 from datetime import datetime
 from typing import Final
 
-import orjson
-
 from quorumbook.cluster.runtime.parsing.written_times import nanoseconds_of
 from quorumbook.cluster.services.markets.resolvers.answer_notes import AnswerNotes
 from quorumbook.cluster.services.markets.resolvers.json_fields import number_at, text_at, time_in
@@ -20,6 +18,7 @@ from quorumbook.cluster.services.markets.sports.list_entries import entries_at
 from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds
 from quorumbook.cluster.services.markets.sports.odds_formats import BOOK_SPREAD_MAX
 from quorumbook.cluster.services.markets.sports.odds_source import OddsSource
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND as SECOND_NS
 
 _AT_ONCE: Final = 50
@@ -54,7 +53,7 @@ class OutsideBooks:
         address = JsonAddress(self._odds.books_url, "", headers=provider.headers)
         try:
             for first in range(0, len(tokens), _AT_ONCE):
-                body = orjson.dumps([{"token_id": one} for one in tokens[first : first + _AT_ONCE]])
+                body = encode_json([{"token_id": one} for one in tokens[first : first + _AT_ONCE]])
                 answer = await self._sources.document(address, notes, body)
                 books |= {text_at(one, "/asset_id"): one for one in entries_at(answer, "")}
         except SourceFailedError as error:

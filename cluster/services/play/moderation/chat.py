@@ -6,8 +6,7 @@ from http import HTTPStatus
 from typing import Final, NamedTuple
 from urllib.parse import urlsplit
 
-import orjson
-
+from quorumbook.config.json_text import encode_json
 from quorumbook.config.outgoing.asynchronous import fetch
 from quorumbook.config.outgoing.messages import Request, RequestError, Retry
 from quorumbook.config.outgoing.retries import PASSING_STATUSES, retry_after_s
@@ -41,7 +40,7 @@ def message_for(url: str, text: str, link: str) -> dict[str, object]:
 
 async def post(url: str, text: str, link: str) -> Delivery:
     """Send a message. One that may have arrived is not repeated: a slow chat would fill up."""
-    body, headers = orjson.dumps(message_for(url, text, link)), {"Content-Type": "application/json"}
+    body, headers = encode_json(message_for(url, text, link)), {"Content-Type": "application/json"}
     try:
         answer = await fetch(Request(url, "POST", body, headers, retry=Retry.NEVER))
     except RequestError as error:

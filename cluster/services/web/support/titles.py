@@ -3,13 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-import orjson
-
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import read_source
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Kind, entries_of, subject_of
 from quorumbook.cluster.services.web.side_names import checked_names
+from quorumbook.config.json_text import decode_json
 
 
 @dataclass(frozen=True)
@@ -60,5 +59,5 @@ def _names(
     """Return an entry's sides and title, unless it is about an earlier holder of its number."""
     if entry is None or entry["subject"] != subject_of(cluster, *names):
         return (), names[-1]
-    rule = orjson.loads(entry["resolver_rule"] or "{}")
+    rule = decode_json(entry["resolver_rule"] or "{}")
     return checked_names(names[-1], entry["title"] or names[-1], rule)

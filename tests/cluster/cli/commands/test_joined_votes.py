@@ -5,7 +5,6 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-import orjson
 import pytest
 
 from quorumbook.cluster.cli.commands import event_results
@@ -18,6 +17,7 @@ from quorumbook.cluster.runtime.catalogue.team_names import names_digest
 from quorumbook.cluster.runtime.local.deployment import holds_cluster
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.services.markets.model import evidence_hash
+from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
 from tests.cluster.cli.commands.test_protection import SECOND, VOTED, id_in
 from tests.support.terminal import Terminal
@@ -94,7 +94,7 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
         "rules, with the hash in the log: 'The Eagles lift the cup.'",
     ]
 
-    forged = orjson.dumps({evidence_hash("It ended 0:2.").hex(): {"text": "2:0"}}).decode()
+    forged = encode_json({evidence_hash("It ended 0:2.").hex(): {"text": "2:0"}}).decode()
     with catalogue_of(qb.data) as catalogue, catalogue.writing() as transaction:
         statement = "UPDATE web_catalogue SET {} WHERE kind = 'market' AND number = ?"
         transaction.execute(statement.format("evidence = ?"), ("[no JSON", 4))
@@ -238,7 +238,7 @@ def test_failed_read_of_the_catalogue_loses_no_rules_and_is_reported_by_the_join
     with catalogue_of(qb.data) as catalogue, catalogue.writing() as transaction:
         entry = own_entry(transaction, Kind.MARKET, int(market), None)
     assert entry["rules"] == "Any hail counts."
-    kept = {waiting["text"] for waiting in orjson.loads(entry["evidence"]).values()}
+    kept = {waiting["text"] for waiting in decode_json(entry["evidence"]).values()}
     assert kept == {"Any hail counts.", "Sleet counts too."}
 
 

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-import orjson
 import pytest
 
 from quorumbook.client.event_types.events import iterate_events
@@ -20,6 +19,7 @@ from quorumbook.cluster.services.history.publisher import message_of
 from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.cluster.services.markets.maker.house.report import read_house
+from quorumbook.config.json_text import decode_json
 from quorumbook.node.domain.terms import FIRST_PARLAY, DeclineReason, LegResult, ParlayState
 from quorumbook.node.protocol.messages import MARKET_DATA
 from tests.support.history.venue_log import feeds_of
@@ -165,6 +165,6 @@ def test_published_parlays_share_a_topic_and_have_readable_legs(log: Log) -> Non
         message_of("markets", one).topic[1] for one in iterate_events(feeds_of(events)[MARKET_DATA])
     }
     assert topics == {*"1234", "parlays"}
-    bodies = (orjson.loads(message_of("executions", one).body) for one in iterate_events(events))
+    bodies = (decode_json(message_of("executions", one).body) for one in iterate_events(events))
     first = next(one for one in bodies if one["type"] == "parlay_changed")
     assert first["legs"][0] == {"market": 1, "is_yes": True, "price": 5_000, "result": 0}

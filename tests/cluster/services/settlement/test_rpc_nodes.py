@@ -6,13 +6,13 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from typing import Any
 
-import orjson
 import pytest
 from aiohttp import ClientSession, web
 from msgspec.structs import astuple
 
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError, Depth, Header, RefusedError
 from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
+from quorumbook.config.json_text import decode_json
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.settlement.development_chain import Development
 
@@ -36,7 +36,7 @@ class FaultyNode:
         self.given_up = asyncio.Event()
 
     async def respond(self, request: web.Request) -> web.Response:
-        asked = orjson.loads(await request.read())
+        asked = decode_json(await request.read())
         if isinstance(asked, list):
             return web.json_response([await self.answer(one) for one in asked])
         return web.json_response(await self.answer(asked))

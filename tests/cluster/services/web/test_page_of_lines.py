@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from contextlib import ExitStack
 from typing import Any
 
-import orjson
 import pytest
 from playwright.sync_api import expect, sync_playwright
 
@@ -15,6 +14,7 @@ from quorumbook.client.agent.market_answers import short_event, short_market
 from quorumbook.client.web_sync import SyncWebClient
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.config.json_text import decode_json
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 from tests.cluster.services.markets.sports.test_lines import WITH_LINES, priced
@@ -74,7 +74,7 @@ def url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 
 def get(url: str, path: str) -> Any:
-    return orjson.loads(fetch(Request(url + path, is_internal=True)).content)
+    return decode_json(fetch(Request(url + path, is_internal=True)).content)
 
 
 def test_match_is_listed_once_and_every_client_knows_the_names_of_its_lines(url: str) -> None:

@@ -2,12 +2,12 @@
 
 from collections import defaultdict
 
-import orjson
 import pytest
 
 from quorumbook.cluster.runtime.catalogue.team_names import names_digest
 from quorumbook.cluster.runtime.parsing.titles import log_name
 from quorumbook.cluster.services.web.catalogue import _about
+from quorumbook.config.json_text import encode_json
 
 EARLIER = "movable:both 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b"
 MATCH = f"{EARLIER} {names_digest('Owls', 'Foxes')}"
@@ -31,7 +31,7 @@ HOME = MATCH.replace("both", "home")
 def test_sides_have_only_names_that_the_log_confirms(
     name: str, title: str, written: str, sides: str, shown: str
 ) -> None:
-    rule = orjson.dumps({"sides": written.split(), "teams": written.split()}).decode()
+    rule = encode_json({"sides": written.split(), "teams": written.split()}).decode()
     entry = defaultdict(str, title=title, resolver_rule=rule)
     entry["changes"] = '{"title": {"before": "Owls", "at_ns": 1}}'
     about = _about(entry, 1, name)

@@ -5,7 +5,6 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-import orjson
 import pytest
 
 from quorumbook.client.history.database import DatabaseError, open_database
@@ -17,6 +16,7 @@ from quorumbook.cluster.services.web.leader_names import write_name
 from quorumbook.cluster.services.webhooks import queues, recorded_log
 from quorumbook.cluster.services.webhooks.collecting import collect
 from quorumbook.cluster.services.webhooks.settings import Receiver, Topic, WebhookSettings
+from quorumbook.config.json_text import decode_json
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.history.conftest import empty_address, postgresql
@@ -54,7 +54,7 @@ class Queued:
         with self.store.transaction() as transaction:
             events = []
             while event := queues.first_waiting(transaction, receiver):
-                events.append({"id": event.id, **orjson.loads(event.body)})
+                events.append({"id": event.id, **decode_json(event.body)})
                 queues.finish(transaction, receiver, event)
         return events
 

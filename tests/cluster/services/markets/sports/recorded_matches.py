@@ -15,7 +15,6 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Final
 
-import orjson
 import pytest
 from aiohttp import web
 
@@ -23,6 +22,7 @@ from quorumbook.client import Client
 from quorumbook.cluster.services.markets import scheduler
 from quorumbook.cluster.services.markets.resolvers import resolver
 from quorumbook.cluster.services.markets.sports import match_scheduler
+from quorumbook.config.json_text import decode_json
 from quorumbook.node.domain.terms import Intent, MarketState
 from tests.cluster.services.markets.resolvers.fast_time import run_fast
 from tests.cluster.services.markets.resolvers.world import World, at, now, running_world
@@ -102,7 +102,7 @@ def read_recording(path: Path, before: int) -> dict[int, Recorded]:
     """Return the matches that begin and end in a recording. All start after `before` seconds."""
     content, lines = path.read_bytes(), defaultdict(list)
     text = gzip.decompress(content) if path.suffix == ".gz" else content
-    for line in sorted(map(orjson.loads, text.splitlines()), key=lambda one: one["seen"]):
+    for line in sorted(map(decode_json, text.splitlines()), key=lambda one: one["seen"]):
         lines[line["match"]["id"]].append(line)
     found = {}
     for name, own in lines.items():

@@ -2,7 +2,6 @@
 
 from itertools import permutations
 
-import orjson
 import pytest
 
 from quorumbook.cluster.services.markets.file import read_markets_file
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.markets.sports.addresses import DAY_NS, urls_ar
 from quorumbook.cluster.services.markets.sports.duplicates import by_id
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixture_fields import NO_ID, read_fixtures
+from quorumbook.config.json_text import encode_json
 from tests.cluster.services.markets.sports.test_settings import ENTRY, MANUAL, fixture
 from tests.support.markets import file_of
 from tests.support.sports import EXAMPLES
@@ -25,7 +25,7 @@ SCORES = 'home_score = "/score/0"\naway_score = "/score/1"\n'
 
 def read(text: str, document: object) -> dict[str, Fixture]:
     provider = file_of(text).matches[0].provider
-    return by_id(read_fixtures(read_document(orjson.dumps(document)), provider), "It")
+    return by_id(read_fixtures(read_document(encode_json(document)), provider), "It")
 
 
 @pytest.mark.parametrize("pointer", ["/dates/*/games", "/dates/0/games"])
@@ -174,6 +174,6 @@ RIOT = {
 )
 def test_shipped_settings_read_their_feeds_shape(example: str, answer: object) -> None:
     file = read_markets_file(EXAMPLES / f"{example}.toml")
-    (found,) = read_fixtures(read_document(orjson.dumps(answer)), file.matches[0].provider)
+    (found,) = read_fixtures(read_document(encode_json(answer)), file.matches[0].provider)
     assert (found.title, found.result, found.score) == ("Owls v Foxes", "away", (1, 2))
     assert file.notes == ()

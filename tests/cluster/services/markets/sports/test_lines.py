@@ -7,7 +7,6 @@ from itertools import product
 from pathlib import Path
 from typing import Any
 
-import orjson
 import pytest
 
 from quorumbook.client.record_types.records import MarketRecord
@@ -29,6 +28,7 @@ from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.parlay_settings import parlay_settings
 from quorumbook.cluster.services.markets.sports.payouts import payout
 from quorumbook.cluster.services.markets.sports.table import Matches
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.terms import MarketState
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import HALF, NO, YES, World, at, with_world
@@ -258,8 +258,8 @@ def test_maker_stays_out_of_a_line_that_neither_odds_nor_the_file_have_priced() 
 def polymarket(kind: str, sides: list[str], price: float, **fields: object) -> dict[str, Any]:
     return {
         "sportsMarketType": kind,
-        "outcomes": orjson.dumps(sides).decode(),
-        "outcomePrices": orjson.dumps([str(price), str(round(1 - price, 2))]).decode(),
+        "outcomes": encode_json(sides).decode(),
+        "outcomePrices": encode_json([str(price), str(round(1 - price, 2))]).decode(),
         "bestBid": price - 0.01,
         "bestAsk": price + 0.01,
         "gameStartTime": at(100),

@@ -4,7 +4,6 @@ from types import SimpleNamespace
 from typing import Any
 from unittest.mock import AsyncMock
 
-import orjson
 import pytest
 
 from quorumbook.client.market_rules import rules_hash
@@ -18,6 +17,7 @@ from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtu
 from quorumbook.cluster.services.markets.sports.fixtures import FixtureRounds
 from quorumbook.cluster.services.markets.sports.match_results import MatchResults
 from quorumbook.cluster.services.markets.sports.past_lists import PastLists
+from quorumbook.config.json_text import encode_json
 from tests.cluster.services.markets.sports.test_make_up_games import FIRST, NBA, other
 from tests.support.league import SOURCE, game
 from tests.support.markets import file_of
@@ -122,7 +122,7 @@ async def test_unreadable_entry_holds_up_equal_payouts_unless_it_is_another_game
 ) -> None:
     provider = file_of(SOURCE.replace("URL", "http://127.0.0.1:1")).matches[0].provider
     entry = game(1, 0, id=3, state="over", start="2027-01-28T01:00:00Z")
-    document = read_document(orjson.dumps([entry | one for one in changes]))
+    document = read_document(encode_json([entry | one for one in changes]))
     (faulty,) = by_id(read_fixtures(document, provider), "It").values()
     assert faulty.fault
     assert expected in await outcome(monkeypatch, [POSTPONED, faulty])

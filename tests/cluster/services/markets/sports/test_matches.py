@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Callable
 from contextlib import suppress
 
-import orjson
 import pytest
 from nacl.signing import SigningKey
 
@@ -16,6 +15,7 @@ from quorumbook.cluster.services.markets.maker.maker import Maker, MakerStatus
 from quorumbook.cluster.services.markets.model import MarketsFileError
 from quorumbook.cluster.services.markets.scheduler import Scheduler
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
+from quorumbook.config.json_text import decode_json
 from quorumbook.node.domain.terms import Intent, MarketState, Role
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.test_resolver import figure
@@ -139,7 +139,7 @@ async def test_match_is_listed_once_with_its_teams_when_they_are_known(world: Wo
     await world.until(35)
     (market,), entry = await world.queries.markets(), await world.entry()
     assert (market.state, entry["title"]) == (MarketState.OPEN, "Foxes v Owls <b>")
-    assert orjson.loads(entry["resolver_rule"])["sides"] == ["Foxes", "Owls <b>"]
+    assert decode_json(entry["resolver_rule"])["sides"] == ["Foxes", "Owls <b>"]
     assert "the deadline, 2027-01-01 14:03:30 UTC" in entry["rules"]
     times = await world.queries.market_times(1)
     assert times is not None

@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
-import orjson
 import pytest
 from aiohttp import web
 
@@ -16,6 +15,7 @@ from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.odds_feed import current_pairings
 from quorumbook.cluster.services.markets.sports.outside_books import OutsideBooks
+from quorumbook.config.json_text import encode_json
 from tests.cluster.services.markets.house.running_house import RunningHouse
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
@@ -31,7 +31,7 @@ MARKET = {
     "closed": False,
     "acceptingOrders": True,
     "outcomes": '["Foxes 1", "Owls 1"]',
-    "clobTokenIds": orjson.dumps([TOKEN, "8"]).decode(),
+    "clobTokenIds": encode_json([TOKEN, "8"]).decode(),
 }
 
 

@@ -3,7 +3,6 @@
 from pathlib import Path
 from typing import Any
 
-import orjson
 import pytest
 
 from quorumbook.cluster.services.markets.file import read_markets_file
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.markets.resolvers.json_fields import read_docum
 from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
 from quorumbook.cluster.services.markets.sports.match_odds import read_odds
 from quorumbook.cluster.services.markets.sports.odds_board import OddsBoard
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
@@ -25,7 +25,7 @@ FAVOURITE = [1.25, 3.75]
 
 
 def document(value: object) -> object:
-    return read_document(orjson.dumps(value))
+    return read_document(encode_json(value))
 
 
 class Board:

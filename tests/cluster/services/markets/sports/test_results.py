@@ -1,6 +1,5 @@
 """Which result an entry gives, in the shapes that real providers have answered with."""
 
-import orjson
 import pytest
 
 from quorumbook.cluster.services.markets.file import read_markets_file
@@ -9,6 +8,7 @@ from quorumbook.cluster.services.markets.resolvers.json_fields import read_docum
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status
 from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
 from quorumbook.cluster.services.markets.sports.stale_answers import BelievedFixtures
+from quorumbook.config.json_text import encode_json
 from tests.cluster.services.markets.sports.test_settings import MANUAL, fixture
 from tests.support.sports import EXAMPLES
 
@@ -32,7 +32,7 @@ def football(score: str, status: str = "FINISHED") -> dict[str, object]:
 
 
 def read(score: str, **more: str) -> Fixture:
-    document = read_document(orjson.dumps({"matches": [football(score) | more]}))
+    document = read_document(encode_json({"matches": [football(score) | more]}))
     return read_fixtures(document, FOOTBALL.provider)[0]
 
 
@@ -121,7 +121,7 @@ def test_winner_must_agree_with_the_maps(maps: tuple[int, int], flag: str, resul
         "opponents": [{"opponent": one} for one in TEAMS],
         "results": [{"team_id": 2, "score": maps[1]}, {"team_id": 1, "score": maps[0]}],
     }
-    (found,) = read_fixtures(read_document(orjson.dumps([entry])), ESPORTS.provider)
+    (found,) = read_fixtures(read_document(encode_json([entry])), ESPORTS.provider)
     assert (found.result, "/winner_id says home" in found.doubt) == (result, not result)
 
 

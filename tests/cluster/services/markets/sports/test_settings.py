@@ -1,6 +1,5 @@
 """The table `[[matches]]`, and providers' answers as they come."""
 
-import orjson
 import pytest
 
 from quorumbook.cluster.services.markets.file import read_markets_file
@@ -10,6 +9,7 @@ from quorumbook.cluster.services.markets.resolvers.json_fields import read_docum
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
 from quorumbook.cluster.services.markets.sports.fixture_fields import read_fixtures
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from tests.support.markets import USDC, file_of
 from tests.support.paths import ROOT
@@ -26,7 +26,7 @@ ENTRY = {
 
 
 def fixture(text: str = MANUAL, **fields: object) -> Fixture:
-    document = read_document(orjson.dumps({"matches": [ENTRY | fields]}))
+    document = read_document(encode_json({"matches": [ENTRY | fields]}))
     (found,) = read_fixtures(document, file_of(text).matches[0].provider)
     return found
 

@@ -4,7 +4,6 @@ from contextlib import AsyncExitStack
 from datetime import datetime
 from pathlib import Path
 
-import orjson
 import pytest
 from aiohttp import web
 from structlog.testing import capture_logs
@@ -15,6 +14,7 @@ from quorumbook.cluster.services.markets.resolvers.sources import Sources
 from quorumbook.cluster.services.markets.scheduler import Scheduler
 from quorumbook.cluster.services.markets.sports.fixture import Fixture, Status, Team
 from quorumbook.cluster.services.markets.sports.second_provider import SecondProvider
+from quorumbook.config.json_text import encode_json
 from quorumbook.node.domain.terms import Intent, MarketState
 from tests.cluster.services.markets.resolvers.fast_time import BEGINS
 from tests.cluster.services.markets.resolvers.world import World, at, now, with_world
@@ -227,7 +227,7 @@ def test_recording_is_replayed_to_its_payout(
         820: football("DRAW REGULAR 0:0", "IN_PLAY"),
         **end,
     }
-    lines = (orjson.dumps({"seen": BEGINS + seen, "match": one}) for seen, one in answers.items())
+    lines = (encode_json({"seen": BEGINS + seen, "match": one}) for seen, one in answers.items())
     (tmp_path / "answers.jsonl").write_bytes(b"\n".join(lines))
     matches = read_recording(tmp_path / "answers.jsonl", 100)
     assert replay(matches) == []
