@@ -16,7 +16,7 @@ from quorumbook.cluster.runtime.chain.sender import (
     Transaction,
     UnknownOutcomeError,
 )
-from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS, USUAL_TIPS
+from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS, USUAL_TIPS, Tips
 from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.contracts.deploy import DeploymentRefusedError
 from quorumbook.contracts.json_rpc import NodeError
@@ -38,15 +38,16 @@ def execute(
     transactions: Sequence[Transaction],
     *,
     may_fail: bool = False,
-    is_urgent: bool = False,
+    tips: Tips = USUAL_TIPS,
 ) -> list[Receipt]:
     """Send transactions in order, and return their receipts, with `may_fail` also of failed ones.
 
-    Urgent ones offer the guardian's tips, and are sent for longer.
+    With the guardian's tips, they replace pending ones, and are sent for longer.
     Raises DeploymentRefusedError, RefusedError, ChainError, NodeError.
     """
     # A person's key may have pending transactions of other programs.
-    own = Sender(sender, replaces=False, tips=URGENT_TIPS if is_urgent else USUAL_TIPS)
+    is_urgent = tips == URGENT_TIPS
+    own = Sender(sender, replaces=is_urgent, tips=tips)
     chain_id, seconds = web3.eth.chain_id, URGENT_SECONDS if is_urgent else RECEIPT_SECONDS
     used = _used_nonces.setdefault(web3, {})
     own.used_nonces = used.get(own.address, 0)
@@ -99,7 +100,8 @@ def _send_some(
 
 def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float) -> list[Receipt]:
     """Wait for transactions, also while no provider answers. Raises UnknownOutcomeError."""
-    end = time.monotonic() + seconds
+    began = time.monotonic()
+    end = began + seconds
     receipts: list[Receipt] | None = None
     while receipts is None:
         try:
@@ -109,5 +111,6 @@ def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float)
                 raise UnknownOutcomeError(str(error), sender.pending[min(sent)]) from error
             time.sleep(_PAUSE_SECONDS)
     if missing := sent.keys() - {one.nonce for one in receipts}:
-        raise UnknownOutcomeError(f"has no receipt after {seconds} s", sender.pending[min(missing)])
+        reason = f"has no receipt after {time.monotonic() - began:.0f} s"
+        raise UnknownOutcomeError(reason, sender.pending[min(missing)])
     return sorted(receipts, key=lambda one: one.nonce)

@@ -88,5 +88,10 @@ def is_too_cheap(answer: Answer) -> bool:
     return _mentions(answer, _TOO_CHEAP)
 
 
+def is_outbid_by_pending(answer: Answer) -> bool:
+    """Return whether an error says that a pending transaction has this nonce, and its tip."""
+    return is_too_cheap(answer) and _mentions(answer, ("replacement",))
+
+
 def _mentions(answer: Answer, phrases: tuple[str, ...]) -> bool:
     return any(one in answer["error"]["message"].lower() for one in phrases)

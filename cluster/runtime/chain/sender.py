@@ -32,6 +32,7 @@ from quorumbook.cluster.runtime.chain.sending.gas_price import (
     USUAL_TIPS,
     GasPrice,
     Tips,
+    bid_before,
     default_fee_max,
     highest_tip_on_demand,
     usual_offer,
@@ -74,12 +75,17 @@ IN_FLIGHT_MAX: Final = 50
 """Callers send at most so many at once. Ethereum's nodes keep 64 that arrive out of order."""
 _LEAST_GAS: Final = 21_000
 _LAG_TRIES: Final = 20
+_REPLACEMENTS_MAX: Final = 3
 _HASHES_KEPT: Final = 10
 _FIRST_PAUSE_S: Final = 0.05
 _PAUSE_MAX_S: Final = 1.0
 RESEND_S: Final = 2.0
 """A transaction without a receipt is first sent again after this time, which then doubles."""
 _RESEND_MAX_S: Final = 8.0
+_REMEMBERED_S: Final = 120.0
+"""For so long, an earlier tip says how busy the chain is."""
+_OVERTAKEN_S: Final = 60.0
+"""A nonce that is used for so long without our receipt was used by another transaction."""
 _TIPS_IN_FEE_MAX: Final = 100
 """An operator who raises the limit on fees raises that on tips, too."""
 
@@ -96,6 +102,10 @@ class _InFlight(NamedTuple):
     attempt: Attempt
     hashes: tuple[str, ...]
     """Of the last transactions with one nonce. Any of them may be the one that a block takes."""
+    offered_at: float
+    """When its tip was first offered."""
+    may_wait: bool = True
+    """False if a node has called it too cheap. One provider can say that of each offer."""
 
 
 class Sender:
@@ -125,7 +135,9 @@ class Sender:
         self._chain_id = 0
         self._in_flight: dict[int, _InFlight] = {}
         self._terms = Terms(self.address, 0, 0, 0, 0, len)
-        self._next_nonce = 0
+        self._next_nonce, self._advanced_at = 0, 0.0
+        self._last_tip = 0
+        """Of the last transaction that a node has not called too cheap."""
         self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
@@ -160,8 +172,14 @@ class Sender:
         Raises RefusedError, ChainError and NodeError; `receipts` then finds what was sent.
         """
         usual = yield from self._first_attempts(chain_id, transactions, reserve)
-        earlier = {nonce: one.attempt for nonce, one in self._in_flight.items()}
-        attempts = outbidding(usual, earlier, self._terms)
+        now = time.monotonic()
+        earlier = {
+            nonce: one.attempt
+            for nonce, one in self._in_flight.items()
+            if one.may_wait and now < self._signed_at + _REMEMBERED_S
+        }
+        waited = {n for n in earlier if now >= self._in_flight[n].offered_at + RESEND_S}
+        attempts = outbidding(usual, earlier, waited, self._terms)
         sent = yield from self._send_together(attempts)
         for attempt in attempts:
             if attempt.nonce not in sent:
@@ -215,7 +233,11 @@ class Sender:
         tip_max = max(usual.tip, min(allowed, payable, fee_max - base_fee))
         self._terms = Terms(self.address, ether, fee_max, tip_max, on_demand, reserve)
         self._resend_s, self._next_nonce = RESEND_S, first
-        offer = usual.with_tip(max(usual.tip, min(self._tips.first, tip_max)))
+        # Beginning at the least each time, a backlog would need three resends for each batch.
+        is_recent = time.monotonic() < self._signed_at + _REMEMBERED_S
+        first_tip = max(self._tips.first, bid_before(self._last_tip) if is_recent else 0)
+        offer = usual.with_tip(max(usual.tip, min(first_tip, tip_max)))
+        offer = offer._replace(fee=max(usual.fee, min(offer.fee, fee_max)))
         return [one._replace(offer=offer) for one in attempts]
 
     def _after_lag(self, count: int) -> Steps[int]:
@@ -238,7 +260,10 @@ class Sender:
         end, pause = time.monotonic() + seconds, _FIRST_PAUSE_S
         while self._in_flight:
             found += yield from self._new_receipts({one.nonce for one in found})
-            if {one.nonce for one in found}.issuperset(nonces) or time.monotonic() >= end:
+            missing, now = set(nonces) - {one.nonce for one in found}, time.monotonic()
+            if not missing or now >= end:
+                break
+            if max(missing) < self._next_nonce and now >= self._advanced_at + _OVERTAKEN_S:
                 break
             yield from self._resend(nonces)
             yield Pause(pause)
@@ -283,7 +308,9 @@ class Sender:
             ]
             first, base_fee = number_of(count), int(result_of(block)["baseFeePerGas"], 16)
         # If a block has taken one meanwhile, the others may only have come out of order.
-        bids, self._next_nonce = first <= self._next_nonce, max(first, self._next_nonce)
+        bids = first <= self._next_nonce
+        if not bids:
+            self._next_nonce, self._advanced_at = first, time.monotonic()
         # A call that would now revert is not sent: somebody else may have made it meanwhile.
         with suppress(NodeError, RefusedError):
             for nonce in sorted(one for one in self._in_flight.keys() & nonces if one >= first):
@@ -348,6 +375,7 @@ class Sender:
 
     def _send_alone(self, attempt: Attempt, terms: Terms) -> Steps[str]:
         """Send one transaction, with a higher offer or less gas if the node wants that."""
+        replacements = 0
         while True:
             name, call = self._sign(attempt)
             answer = yield from _ask_twice(call, name)
@@ -358,6 +386,12 @@ class Sender:
                 if receipt.get("result"):
                     return name
             if node_errors.is_too_cheap(answer) and self._replaces:
+                replacements += node_errors.is_outbid_by_pending(answer)
+                cannot_rise = attempt.offer.raised().tip > terms.demanded_tip_max
+                if replacements > _REPLACEMENTS_MAX or (replacements and cannot_rise):
+                    return name  # Only a tip replaces it, and that rises while the caller waits.
+                flight = self._in_flight[attempt.nonce]
+                self._in_flight[attempt.nonce], self._last_tip = flight._replace(may_wait=False), 0
                 attempt = demanded(attempt, terms)
                 continue
             try:
@@ -380,8 +414,10 @@ class Sender:
         nonce, name, raw = self._signed(attempt)
         last = self._in_flight.get(nonce)
         others = [one for one in last.hashes if one != name] if last else []
-        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:])
-        self._signed_at = time.monotonic()
+        self._signed_at, self._last_tip = time.monotonic(), attempt.offer.tip
+        is_repeated = last is not None and last.attempt.offer.tip == attempt.offer.tip
+        offered_at = last.offered_at if last and is_repeated else self._signed_at
+        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:], offered_at)
         return name, ("eth_sendRawTransaction", ["0x" + raw.hex()])
 
     def _signed(self, attempt: Attempt) -> Signed:

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.chain.sender import (
     Signed,
     Transaction,
 )
-from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS
+from quorumbook.cluster.runtime.chain.sending.gas_price import URGENT_TIPS, USUAL_TIPS, Tips
 from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.cluster.runtime.chain.vault_chain import RefusedError
 from quorumbook.cluster.runtime.chain.vault_interface import Interface
@@ -37,18 +37,20 @@ _DEVELOPMENT_GIFT: Final = 10**18
 class VaultWallet(VaultReader):
     """One account of the chain, which signs and pays, and one vault."""
 
-    def __init__(
-        self, found: VaultReader, account: LocalAccount, *, is_urgent: bool = False
-    ) -> None:
-        """Use the connection to a vault that is being looked at. The guardian `is_urgent`."""
+    def __init__(self, found: VaultReader, account: LocalAccount, tips: Tips = USUAL_TIPS) -> None:
+        """Use the connection to a vault that is being looked at."""
         super().__init__(found.url, found.web3, found.vault)
         self._account: Final = account
-        self._execute_all: Final = partial(execute, self.web3, account, is_urgent=is_urgent)
+        self._execute_all: Final = partial(execute, self.web3, account, tips=tips)
 
     @property
     def address(self) -> bytes:
         """Return whose key it is."""
         return bytes.fromhex(self._account.address[2:])
+
+    def with_tips_up_to(self, wei: int) -> VaultWallet:
+        """Return the same wallet for work whose cost matters more than its time."""
+        return VaultWallet(self, self._account, USUAL_TIPS._replace(most=min(wei, USUAL_TIPS.most)))
 
     def transact(self, function: str, *arguments: object, gas: int | None = None) -> None:
         """Have the vault do something. Raises RefusedError, ChainError."""
@@ -138,7 +140,7 @@ def opened(
         if is_development and not web3.eth.get_balance(account.address):
             giver = deploy.local_account(development_keys()[0])
             send(web3, giver, account.address, [b""], value=_DEVELOPMENT_GIFT)
-        yield VaultWallet(found, account, is_urgent=as_guardian)
+        yield VaultWallet(found, account, URGENT_TIPS if as_guardian else USUAL_TIPS)
 
 
 def _known_key(address: str) -> bytes | None:

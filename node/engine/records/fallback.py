@@ -7,6 +7,7 @@ from typing import Final
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
+from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.records.fields import write_pair
 from quorumbook.node.engine.records.pages import Page, Record
 
@@ -15,6 +16,8 @@ NO_FALLBACK: Final[i64] = -1
 SEVERAL_PAIRS: Final[i64] = -1
 ESTABLISHED: Final[i64] = 1
 UNTRADED: Final[i64] = 2
+LOWERED: Final[i64] = 4
+FLAG_BITS: Final[i64] = 3
 MOST_LOTS: Final[i64] = 1 << 46
 """Above it, both sums are halved, so that the value fits into 64 bits."""
 
@@ -40,6 +43,10 @@ class Fallback(Record):
         self.is_established: bool = False
         # Whether it is an outcome that has not traded, although its pool's first period is over.
         self.is_untraded: bool = False
+        # Whether it is an outcome whose first trade has lowered its share.
+        self.is_lowered: bool = False
+        # The part of its start that it holds for such outcomes, in ten thousandths.
+        self.borrowed: i64 = 0
         # Whether the next piece names the pool's prices that have changed.
         self.is_due: bool = False
         self.page: Page | None = None
@@ -58,6 +65,15 @@ class Fallback(Record):
         self.value = 0
         self.lots = 0
 
+    def surplus(self) -> i64:
+        """Return how much of its start it holds for outcomes that were lowered."""
+        return (self.start * self.borrowed + PRICE_SCALE // 2) // PRICE_SCALE
+
+    def hold(self, start: i64, surplus: i64) -> None:
+        """Set its start, and how much of that is borrowed; the page must be touched."""
+        self.start = start
+        self.borrowed = 0 if start == 0 else max(0, surplus) * PRICE_SCALE // start
+
     def average(self) -> i64:
         """Return the average price of the period's trades, of which there must be some."""
         return self.average_with(0, 0)
@@ -71,6 +87,7 @@ class Fallback(Record):
         """Append the record's bytes."""
         write_pair(out, self.market, self.start)
         flags = (ESTABLISHED if self.is_established else 0) | (UNTRADED if self.is_untraded else 0)
+        flags |= (LOWERED if self.is_lowered else 0) | self.borrowed << FLAG_BITS
         write_pair(out, flags, 1 if self.is_due else 0)
         write_i64_le(out, self.published)
         write_i64_le(out, self.value)

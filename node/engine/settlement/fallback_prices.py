@@ -10,7 +10,8 @@ three steps: from one edge of the present period's range to the other, and one s
 That holds between results. When an outcome loses, the others' earlier moves are scaled up, too.
 
 An outcome that has not traded has no price, only a share of what the others leave. Its first trade
-may lower that share at once, but only in favour of other such outcomes.
+may lower that share at once, but only in favour of other such outcomes. They borrow that surplus:
+it never scales up an established price when they lose, until trades have confirmed it step by step.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import since
 from quorumbook.node.domain.terms import PROPOSED
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
-from quorumbook.node.engine.records.fallback import NO_FALLBACK, SEVERAL_PAIRS
+from quorumbook.node.engine.records.fallback import NO_FALLBACK, SEVERAL_PAIRS, Fallback
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.price_window import distance
 from quorumbook.node.engine.records.vault import Vault
@@ -32,6 +33,8 @@ FALLBACK_REVISION: Final = 3
 """The first revision of the vault's version 3 that reads fallback prices."""
 PERIOD_NS: Final[i64] = 1_800 * NANOSECONDS_PER_SECOND
 STEP: Final[i64] = 300
+HANDED_BACK_MAX: Final[i64] = 500
+"""The most that a lowered outcome gets back when its event's last one first trades."""
 INERTIA_DIVISOR: Final[i64] = 100
 """The price at a period's start weighs as much as this part of the open interest."""
 
@@ -63,46 +66,97 @@ def lower_share(state: State, vault: Vault, market: Market, price: i64) -> None:
     """Lower an outcome's share to the price of its first trade, if others can take the surplus.
 
     Every owner has the same position in all untraded outcomes, so moving a share between them
-    changes no payout. The last one keeps its share: the vault scales all prices up to 1 USDC, so a
-    single trade with oneself could otherwise raise every established price.
+    changes no payout. The last one has no such takers. The vault scales all prices up to 1 USDC, so
+    lowering it would let one trade with oneself raise every established price. It only hands some
+    of what it has borrowed back, or else whoever buys it cheaply would get everybody's surplus.
     """
     markets = open_markets(market)
-    trading = without_proposal(markets)
-    takers = [place for place in trading if vault.fallback_of(markets[place]).is_untraded]
-    if any(markets[place].is_named for place in takers):
-        takers = [place for place in takers if markets[place].is_named]
-    own = markets.index(market)
-    if len(takers) == 0 or own not in trading:
-        return
     starts = base_prices(vault, markets)
     # The trade reflects the pending proposals, which the starts do not.
-    total: i64 = sum([starts[place] for place in trading])
+    total: i64 = sum([starts[place] for place in without_proposal(markets)])
     left = left_by_results(markets)
-    start: i64 = starts[own]
-    if price * total >= start * left:
+    start: i64 = starts[markets.index(market)]
+    if proposed_price(market) != NO_FALLBACK or price * total >= start * left:
         return
-    lowered = price * total // left  # Rounds down.
-    starts[own] = lowered
-    parts = divide(start - lowered, [1] * len(takers))
-    for index in range(len(takers)):
-        starts[takers[index]] += parts[index]
     for place in range(len(markets)):
         fallback = vault.fallback_of(markets[place])
         state.touch(fallback.page)
         fallback.start = starts[place]
+    own = vault.fallback_of(market)
+    excess = start - price * total // left  # Rounds down.
+    takers = untraded_rivals(vault, market)
+    if len(takers) > 0:
+        own.is_lowered = True
+        move_share(state, own, excess, takers)
+        return
+    givers = lowered_rivals(vault, market)
+    number: i64 = len(givers)
+    if number > 0:
+        each = min(excess // (number + 1), HANDED_BACK_MAX * total // left)  # Rounds down.
+        move_share(state, own, min(each * number, own.surplus()), givers)
+
+
+def pass_surplus_on(state: State, vault: Vault, market: Market) -> None:
+    """Take what an outcome has borrowed away, because it may lose.
+
+    Its share then goes to all others in proportion. With the surplus, one trade with oneself before
+    an expected loss could nearly double an established favourite.
+    """
+    own = vault.fallback_of(market)
+    if own.borrowed == 0:
+        return
+    others = untraded_rivals(vault, market)
+    if len(others) == 0:
+        others = lowered_rivals(vault, market)
+    if len(others) > 0:
+        move_share(state, own, own.surplus(), others)
+
+
+def trading_rivals(market: Market) -> list[Market]:
+    """Return the other open outcomes of an event that have no undisputed proposal."""
+    others = [other for other in open_markets(market) if other is not market]
+    return [others[place] for place in without_proposal(others)]
+
+
+def untraded_rivals(vault: Vault, market: Market) -> list[Fallback]:
+    """Return the records of the untraded ones: the named, or else the placeholders."""
+    found = [other for other in trading_rivals(market) if vault.fallback_of(other).is_untraded]
+    named = [other for other in found if other.is_named]
+    return [vault.fallback_of(other) for other in (named if len(named) > 0 else found)]
+
+
+def lowered_rivals(vault: Vault, market: Market) -> list[Fallback]:
+    """Return the records of those whose first trade has lowered their share."""
+    found = [vault.fallback_of(other) for other in trading_rivals(market)]
+    return [fallback for fallback in found if fallback.is_lowered]
+
+
+def move_share(state: State, own: Fallback, amount: i64, others: list[Fallback]) -> None:
+    """Move a part of an outcome's start to others, in equal parts. Untraded ones only borrow it."""
+    state.touch(own.page)
+    own.hold(own.start - amount, own.surplus() - amount)
+    parts = divide(amount, [1] * len(others))
+    for index in range(len(others)):
+        other = others[index]
+        part: i64 = parts[index]
+        state.touch(other.page)
+        other.hold(other.start + part, other.surplus() + (part if other.is_untraded else 0))
 
 
 def establish_before_result(state: State, market: Market) -> None:
     """End an event's first period when an outcome that has traded gets a proposal or a result.
 
-    Later trades reflect that result, so they must not be scaled up with the earlier ones.
+    Later trades reflect that result, so they must not be scaled up with the earlier ones. After
+    the first period, the outcome gives up what it has borrowed instead.
     """
     vault = state.vault
     if vault is None or not vault.has_fallbacks or market.pooled is None:
         return
-    if not market.event.is_exclusive or vault.fallback_of(market.first_of_pool()).is_established:
+    if not market.event.is_exclusive:
         return
-    if vault.fallback_of(market).lots != 0:
+    if vault.fallback_of(market.first_of_pool()).is_established:
+        pass_surplus_on(state, vault, market)
+    elif vault.fallback_of(market).lots != 0:
         restart_averages(state, vault, market)
 
 
@@ -128,12 +182,19 @@ def restart_averages(state: State, vault: Vault, market: Market) -> None:
         and market.event.is_exclusive
         and not period.is_established
     )
+    confirmed: i64 = 0
+    for other in markets:
+        if vault.fallback_of(other).is_lowered and vault.fallback_of(other).lots != 0:
+            confirmed = STEP  # So far could that period have lowered it anyway.
     for place in range(len(markets)):
         own = vault.fallback_of(markets[place])
         state.touch(own.page)
         if notes_untraded:
-            own.is_untraded = own.lots == 0
+            # Not `own.lots`: that lacks the fills from before the vault's revision was known.
+            own.is_untraded = markets[place].volume == 0
         own.restart(starts[place])
+        if confirmed != 0:
+            own.hold(own.start, own.surplus() - confirmed)
     state.touch(period.page)
     period.is_established = True
 

@@ -56,6 +56,10 @@ class ArbitrumProvider(Provider):
         self.tip = 0
         self.others_tip = -1
         """Others fill every block at this tip. A transaction that offers no more is dropped."""
+        self.reports_drops = False
+        """Whether an outbid transaction ends in an error, as where nodes wait for its block."""
+        self.pending_tip = -1
+        """The sender's earlier transaction waits with this tip. Only a tenth more replaces it."""
         self.tips: list[int] = []
         """What each transaction has offered above the base fee."""
 
@@ -148,8 +152,10 @@ class ArbitrumProvider(Provider):
         block = self._ask("eth_getBlockByNumber", "latest", False)
         above_base = fields["maxFeePerGas"] - int(block["baseFeePerGas"], 16)
         self.tips.append(tip := min(fields["maxPriorityFeePerGas"], above_base))
+        if self.pending_tip >= 0 and 10 * tip < 11 * self.pending_tip:
+            return refused(-32000, "replacement transaction underpriced")
         if tip <= self.others_tip:
-            return name
+            return refused(-32000, "context deadline exceeded") if self.reports_drops else name
         return self._ask("eth_sendRawTransaction", raw)
 
     def _ask(self, method: str, *parameters: Any) -> Any:

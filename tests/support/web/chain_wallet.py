@@ -50,6 +50,8 @@ class ChainWallet(Wallet):
         """Methods that its node, or its user, refuses."""
         self.others_tip = -1
         """Others fill every block at this tip. A transaction that offers no more is dropped."""
+        self.reports_drops = False
+        """Whether such a one ends in an error, as where nodes wait for its block."""
         self.set_ether(10**18)
         if kind == "key":
             return
@@ -110,7 +112,8 @@ class ChainWallet(Wallet):
             case "eth_sendTransaction":
                 self.sent.append(params[0])
                 if int(params[0].get("maxPriorityFeePerGas", "0x0"), 16) <= self.others_tip:
-                    return {"result": "0x" + secrets.token_hex(32)}
+                    late = {"error": {"code": -32603, "message": "context deadline exceeded"}}
+                    return late if self.reports_drops else {"result": "0x" + secrets.token_hex(32)}
                 return {"result": self.send(params[0])}
         answer = self._ask(method, params)
         if method == "eth_getTransactionReceipt" and not answer.get("result"):

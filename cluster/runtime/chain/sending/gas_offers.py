@@ -1,6 +1,7 @@
 """Decides what a sender offers for gas, within its limit on fees and its balance of ETH."""
 
 from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Set as AbstractSet
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -59,22 +60,23 @@ def spare_for_gas(attempts: Sequence[Attempt], balance: int) -> int:
 
 
 def outbidding(
-    usual: Sequence[Attempt], earlier: Mapping[int, Attempt], terms: Terms
+    usual: Sequence[Attempt], earlier: Mapping[int, Attempt], waited: AbstractSet[int], terms: Terms
 ) -> list[Attempt]:
-    """Return the first attempts that can be paid for, with more than earlier ones have offered.
+    """Return the first attempts that can be paid for, with more for the nonces that have `waited`.
 
     An offer at a limit is repeated, because nodes may have dropped it. Raises ChainError.
     """
+
+    def changed(one: Attempt, bidding: AbstractSet[int]) -> Attempt:
+        if (last := earlier.get(one.nonce)) is None:
+            return one
+        change = _bid if one.nonce in bidding else _repeated
+        return one._replace(offer=change(one.offer, last.offer, terms))
+
     if any(one.nonce in earlier for one in usual):
-        for change in (_bid, _repeated):
+        for bidding in (waited, frozenset[int]()):
             with suppress(ChainError):
-                changed = [
-                    one._replace(offer=change(one.offer, last.offer, terms))
-                    if (last := earlier.get(one.nonce))
-                    else one
-                    for one in usual
-                ]
-                if allowed := affordable(changed, terms):
+                if allowed := affordable([changed(one, bidding) for one in usual], terms):
                     return allowed
     return affordable(usual, terms)
 

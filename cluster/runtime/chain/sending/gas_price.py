@@ -17,7 +17,7 @@ _LEAST_TIP: Final = 1
 """Some nodes refuse a tip of 0."""
 _FIRST_BID: Final = GWEI // 100
 _BID_FACTOR: Final = 10
-"""It takes a tip to its limit in three steps, which fit into a settler's time slot."""
+"""It takes a tip to its limit in three steps."""
 
 
 class Tips(NamedTuple):
@@ -62,6 +62,11 @@ def default_fee_max(base_fee: int, tip: int, tips: Tips) -> int:
 def next_bid(tip: int) -> int:
     """Return the tip that follows one which has found no block."""
     return max(_BID_FACTOR * tip, _FIRST_BID)
+
+
+def bid_before(tip: int) -> int:
+    """Return the tip one step below: it finds out whether blocks have room again."""
+    return tip // _BID_FACTOR
 
 
 def highest_tip_on_demand(agreed: int) -> int:

@@ -83,7 +83,9 @@ def pay(own: VaultWallet, tree: StateTree, plan: Plan, agreed: Cost, show: Show)
 
     Raises ChainError, NodeError, DeploymentRefusedError. Nothing is lost or paid twice then.
     """
-    work, done = _Run(own), 0
+    # The cost is checked only between groups, so a tip must not exceed what was agreed to.
+    highest_tip = (COST_FACTOR_MAX - 1) * agreed.wei // max(1, agreed.gas)
+    work, done = _Run(own.with_tips_up_to(highest_tip)), 0
     short: list[Owed] = []
     too_expensive: list[Owed] = []
     # A refused owner leaves room in the limit for one that the plan has no room for.

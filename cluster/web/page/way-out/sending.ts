@@ -7,16 +7,23 @@ import { msg, str } from './words';
 const LOOK_MS = 1_000;
 /** A wallet may have a receipt a moment before its node has that block. */
 const LOOKS_AFTER_RECEIPT = 5;
-/** Arbitrum fills blocks in the order of tips, and wallets offer none there. In wei: 0.01, 0.1 and 1 gwei. */
-const TIPS = [10n ** 7n, 10n ** 8n, 10n ** 9n];
+/** Arbitrum fills blocks in the order of tips, and wallets offer none there. The first is 0.1 gwei, in wei, because
+ * each further one needs the user, and not every wallet lets a page replace a transaction. */
+const FIRST_TIP = 10n ** 8n;
+const HIGHEST_TIP = 10n ** 9n;
+const NO_ETHER = /insufficient funds|gas required exceeds/i;
 /** Arbitrum drops a transaction that has waited for 12 seconds. */
 const DROPPED_MS = 15_000;
 /** The code of an account that has a key, and sends its own transactions (EIP-7702). */
 const DELEGATED = '0xef0100';
 
+/** It stays high for the user's next tries. */
+let tip = FIRST_TIP;
+
+const messageOf = (error: unknown): string => String((error as Error | undefined)?.message ?? '').slice(0, 200);
 const quantity = (value: bigint | number): string => `0x${value.toString(16)}`;
 
-async function offerOf(provider: Provider, tip: bigint): Promise<object> {
+async function offerOf(provider: Provider): Promise<object> {
   const price = BigInt(await ask<string>(provider, 'eth_gasPrice'));
   return { maxFeePerGas: quantity(2n * price + tip), maxPriorityFeePerGas: quantity(tip) };
 }
@@ -53,9 +60,8 @@ export async function send(
   if (isDone?.(value)) return;
   const before = String(value);
   await ask(provider, 'eth_call', call, 'latest'); // a call that the vault refuses then costs no gas
-  const [first, ...higher] = TIPS;
   const [offer, nonce, bids] = await Promise.all([
-    offerOf(provider, first!),
+    offerOf(provider),
     nonceOf(provider, from),
     paysOwnGas(provider, from),
   ]);
@@ -65,7 +71,20 @@ export async function send(
       method: 'eth_sendTransaction',
       params: [{ ...call, chainId: quantity(place.chain), ...terms }],
     });
-  const hashes = [await request(offer)];
+  let mayBid = bids && tip < HIGHEST_TIP;
+  const hashes = [
+    await request(offer).catch(async (error) => {
+      // Where nodes answer only once a block has the transaction, an outbid one ends in an error.
+      const lacksEther = NO_ETHER.test(messageOf(error));
+      if (lacksEther) tip = FIRST_TIP;
+      if (!mayBid || lacksEther || codeOf(error) === REFUSED_BY_USER || refusalIn(error)) throw error;
+      [tip, mayBid] = [HIGHEST_TIP, false];
+      const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider)]);
+      if (now !== nonce || stop.aborted) throw error;
+      tell(msg('The network is busy. Confirm a higher fee in your wallet'));
+      return request({ ...raised, nonce });
+    }),
+  ];
   if (!stop.aborted) tell(msg('Waiting for the network'));
   for (let looks = 0, bidAt = Date.now() + DROPPED_MS; !stop.aborted;) {
     // A failed look is no failed transaction.
@@ -76,15 +95,15 @@ export async function send(
       ),
     );
     const receipt = receipts.find(Boolean);
-    if (!receipt && bids && higher.length && Date.now() >= bidAt) {
-      // With the same nonce, only one of them can be executed.
-      const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider, higher[0]!)]).catch(() => []);
+    if (!receipt && mayBid && Date.now() >= bidAt) {
+      tip = HIGHEST_TIP;
+      const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider)]).catch(() => []);
       if (now === nonce && !stop.aborted) {
-        higher.shift();
+        mayBid = false;
         tell(msg('The network is busy. Confirm a higher fee in your wallet'));
+        // The nonce makes it a replacement. If a wallet ignores that, the vault still pays nothing twice.
         const hash = await request({ ...raised, nonce }).catch(() => null); // the earlier one may still arrive
         if (hash) hashes.push(hash);
-        else higher.length = 0;
         if (!stop.aborted)
           tell(msg('The network is busy. If nothing happens, speed the transaction up in your wallet'));
       }
@@ -102,11 +121,10 @@ export async function send(
 export function troubleWords(error: unknown): string {
   if (error instanceof Trouble) return error.message;
   if (codeOf(error) === REFUSED_BY_USER) return msg('You refused in your wallet. Nothing was sent.');
-  const [refusal, message] = [refusalIn(error), String((error as Error | undefined)?.message ?? '').slice(0, 200)];
+  const [refusal, message] = [refusalIn(error), messageOf(error)];
   if (refusal === 'TooEarly')
     return msg('The vault says that it is too early, for example because a result waits. Try again later.');
   if (refusal) return str`The vault refuses this now (${refusal}), so it was not sent.`;
-  if (/insufficient funds|gas required exceeds/i.test(message))
-    return msg('Your wallet has too little ETH for the network’s fee.');
+  if (NO_ETHER.test(message)) return msg('Your wallet has too little ETH for the network’s fee.');
   return msg('Your wallet or its network has failed. Try again, or open the same wallet in another wallet app.');
 }

@@ -11,7 +11,7 @@ from eth_account.typed_transactions.typed_transaction import TypedTransaction
 from hexbytes import HexBytes
 from web3 import Web3
 
-from quorumbook.cluster.runtime.chain import wallet
+from quorumbook.cluster.runtime.chain import sender, wallet
 from quorumbook.cluster.runtime.chain.executing import execute
 from quorumbook.cluster.runtime.chain.sender import Sender, Transaction, UnknownOutcomeError
 from quorumbook.cluster.runtime.chain.steps import run
@@ -108,7 +108,10 @@ def test_restart_with_transactions_in_flight_uses_their_nonces_again(
     assert payer.received() == 3
 
 
-def test_receipt_of_a_transaction_that_beats_its_replacement_is_found(payer: Payer) -> None:
+def test_receipt_of_a_transaction_that_beats_its_replacement_is_found(
+    payer: Payer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sender, "RESEND_S", 0)
     with payer.without_blocks(), payer.through(lambda *_: "0x") as (dropping, _):
         first = payer.send(1)
         assert payer.send(1, dropping) != first

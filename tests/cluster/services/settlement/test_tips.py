@@ -5,6 +5,7 @@ import json
 import os
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import Any
 
 import pytest
 from click.testing import CliRunner, Result
@@ -21,6 +22,7 @@ from quorumbook.cluster.runtime.chain.sending.gas_price import GWEI, URGENT_TIPS
 from quorumbook.cluster.runtime.chain.steps import run
 from quorumbook.cluster.runtime.chain.vault_chain import GasTooExpensiveError
 from quorumbook.cluster.runtime.chain.vault_reader import open_vault
+from quorumbook.cluster.runtime.chain.vault_wallet import opened
 from quorumbook.cluster.runtime.chain.web3_chain import Web3Chain
 from quorumbook.cluster.services.settlement.claimer.budget import Budget
 from quorumbook.cluster.services.settlement.claimer.sender import ClaimSender
@@ -30,6 +32,7 @@ from tests.cluster.services.settlement.test_exits import USDC, account_of, settl
 from tests.support.arbitrum.provider import ArbitrumProvider
 from tests.support.settlement.development_chain import Development
 from tests.support.settlement.root_settlers import quiet_chain
+from tests.support.settlement.rpc_provider import refused
 
 pytestmark = pytest.mark.integration
 PAYER = deploy.local_account(development_keys()[7])
@@ -48,7 +51,7 @@ def url() -> Iterator[str]:
 @pytest.fixture
 def busy(url: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[ArbitrumProvider]:
     """Run a provider that suggests no tip, although others pay half a gwei."""
-    monkeypatch.setattr(sender, "RESEND_S", 0.01)
+    monkeypatch.setattr(sender, "RESEND_S", 0)
     monkeypatch.setattr(sender, "_RESEND_MAX_S", 0.01)
     provider = ArbitrumProvider(url)
     provider.others_tip = GWEI // 2
@@ -82,16 +85,75 @@ def tips_in_vain(
     return list(dict.fromkeys(provider.tips))
 
 
+@pytest.mark.parametrize("reports_drops", [False, True])
 @pytest.mark.parametrize(("others", "tries"), [(GWEI // 1_000, 1), (GWEI, 2), (999 * GWEI, 4)])
 def test_pause_gets_in_while_others_outbid_the_suggested_tip(
-    url: str, busy: ArbitrumProvider, others: int, tries: int
+    url: str, busy: ArbitrumProvider, others: int, tries: int, *, reports_drops: bool
 ) -> None:
+    busy.reports_drops = reports_drops
     vault, busy.others_tip = Development(url, version=3), others
     result = command(busy, vault, "guardian", "pause")
 
     assert result.exit_code == 0, result.output
     assert vault.vault.functions.paused().call()
     assert busy.tips == URGENT[:tries]
+
+
+def test_repeated_pause_outbids_the_one_that_still_waits(url: str, busy: ArbitrumProvider) -> None:
+    vault, busy.pending_tip = Development(url, version=3), 10 * GWEI
+
+    assert command(busy, vault, "guardian", "pause").exit_code == 0
+    assert busy.tips == URGENT[:3]
+
+
+def test_restarted_sender_outbids_its_own_pending_transaction(
+    busy: ArbitrumProvider, web3: Web3
+) -> None:
+    own, busy.others_tip, busy.pending_tip = Sender(PAYER, 100 * GWEI), -1, GWEI // 100
+
+    assert run(own.receipts(list(run(own.send(CHAIN_ID, [payment()]), web3)), 120), web3)
+    assert busy.tips[-2:] == USUAL[1:3]
+
+
+def test_wait_ends_when_another_transaction_has_used_the_nonce(
+    url: str, busy: ArbitrumProvider, web3: Web3, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sender, "_OVERTAKEN_S", 0)
+    own, busy.others_tip = Sender(PAYER), NEVER
+    sent = run(own.send(CHAIN_ID, [payment()]), web3)
+    with deploy.connect(url) as direct:
+        execute(direct, PAYER, [payment()])
+
+    assert run(own.receipts(list(sent), float("inf")), web3) == []
+
+
+@pytest.mark.parametrize("message", ["transaction underpriced", "sequencer is down"])
+def test_quick_refusals_raise_no_real_tip(
+    busy: ArbitrumProvider, web3: Web3, monkeypatch: pytest.MonkeyPatch, message: str
+) -> None:
+    monkeypatch.setattr(sender, "RESEND_S", 0 if "underpriced" in message else 3_600)
+    own, true_answer, tips = Sender(PAYER, 100 * GWEI), busy.answer, list[int]()
+
+    def answer(method: str, values: Any) -> Any:
+        if method != "eth_sendRawTransaction":
+            return true_answer(method, values)
+        fields = TypedTransaction.from_bytes(HexBytes(values[0])).as_dict()
+        tips.append(fields["maxPriorityFeePerGas"])
+        return refused(-32000, message)
+
+    busy.answer = answer
+    for _ in range(5):
+        with pytest.raises((GasTooExpensiveError, sender.UnknownOutcomeError)):
+            run(own.send(CHAIN_ID, [payment()]), web3)
+    assert max(tips) <= 100_000
+
+
+def test_wallet_for_cheap_work_ends_at_its_own_limit(url: str, busy: ArbitrumProvider) -> None:
+    vault, busy.others_tip = Development(url, version=3), GWEI // 100
+    with opened(busy.url, vault.deployed.address, None) as own:
+        own.with_tips_up_to(GWEI // 50).transact("publish", b"a chunk")
+
+    assert busy.tips == [*USUAL[:2], GWEI // 50]
 
 
 def test_signed_pause_is_not_sent_and_works_when_it_is_posted(
@@ -153,15 +215,18 @@ def test_settler_bids_in_its_time_slot_and_from_one_to_the_next(
             await chain.close()
 
     asyncio.run(asyncio.wait_for(publish(), 120))
-    assert busy.tips == USUAL
+    assert list(dict.fromkeys(busy.tips)) == USUAL
 
 
-def test_tip_is_least_again_once_blocks_have_room(busy: ArbitrumProvider, web3: Web3) -> None:
+def test_next_transaction_begins_one_step_lower_or_after_a_while_at_the_least(
+    busy: ArbitrumProvider, web3: Web3, monkeypatch: pytest.MonkeyPatch
+) -> None:
     own = Sender(PAYER)
-    for busy.others_tip in (GWEI // 2, -1):
+    for busy.others_tip, seconds in ((GWEI // 2, 600), (-1, 600), (-1, 600), (-1, 0)):
+        monkeypatch.setattr(sender, "_REMEMBERED_S", seconds)
         assert run(own.receipts(list(run(own.send(CHAIN_ID, [payment()]), web3)), 120), web3)
 
-    assert busy.tips == [*USUAL, 1]
+    assert busy.tips == [*USUAL, GWEI // 10, GWEI // 100, 1]
 
 
 def test_several_payments_get_in_and_each_is_made_once(web3: Web3) -> None:

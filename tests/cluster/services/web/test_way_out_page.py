@@ -143,24 +143,24 @@ def test_wallet_that_fetches_from_the_page_exits_and_learns_that_its_money_has_a
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("reports_drops", [False, True])
 def test_exit_that_others_outbid_is_sent_again_with_its_nonce_and_a_higher_tip(
-    chromium: Chromium, anvil_url: str, tmp_path: Path
+    chromium: Chromium, anvil_url: str, tmp_path: Path, *, reports_drops: bool
 ) -> None:
     vault = in_thread(Exchange, anvil_url, tmp_path)
     phone, wallet = visit(chromium, vault, ALICE)
-    wallet.others_tip = 10**8
+    wallet.others_tip, wallet.reports_drops = 10**8, reports_drops
     nonce = hex(vault.web3.eth.get_transaction_count(vault.accounts[ALICE].address))
     phone.page.clock.install()
     phone.connect(link(vault.deployed.address))
     phone.tap("Ask for an exit")
-    for words in ("Waiting for the network", "speed the transaction up"):
-        phone.page.get_by_text(words).wait_for()
-        phone.photograph("busy")
+    if not reports_drops:
+        phone.page.get_by_text("Waiting for the network").wait_for()
         phone.page.clock.fast_forward(15_000)
     phone.sees("Your exit waits")
 
     offers = [(int(one["maxPriorityFeePerGas"], 16), one.get("nonce")) for one in wallet.sent]
-    assert offers == [(10**7, None), (10**8, nonce), (10**9, nonce)]
+    assert offers == [(10**8, None), (10**9, nonce)]
 
 
 @pytest.mark.slow
