@@ -23,11 +23,14 @@ from quorumbook.cluster.services.web.site.appearance import Appearance
 
 EMBED_POLICY: Final = POLICY.replace("frame-ancestors 'none'; ", "")
 """Only embed.html may be framed. It has no login and no action that a click could trigger."""
+OVERLAY_POLICY: Final = EMBED_POLICY.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'")
+"""OBS adds a streamer's custom CSS as an inline style."""
 _FOR_EVER: Final = {**PAGE_HEADERS, "Cache-Control": "max-age=31536000, immutable"}
 _BRIEFLY: Final = {**PAGE_HEADERS, "Cache-Control": "public, max-age=0, s-maxage=5"}
 _WAY_OUT: Final = {**_BRIEFLY, "Content-Security-Policy": "frame-ancestors 'none'"}
 """The rest of its policy is in the file, because it must hold on other hosts too."""
 _EMBEDDED: Final = {**_BRIEFLY, "Content-Security-Policy": EMBED_POLICY}
+_OVERLAID: Final = {**_BRIEFLY, "Content-Security-Policy": OVERLAY_POLICY}
 _NEVER: Final = {**PAGE_HEADERS, "Cache-Control": "no-store"}
 PAGE_NAMES: Final = (
     *("events", "sports", "search", "parlay", "leaderboard", "portfolio", "agents"),
@@ -93,7 +96,8 @@ class Pages:
             return file_response(content, kind, headers, asked)
         if _EMBEDS.fullmatch(path) and (embed := self._files.get("embed.html")):
             # It is the same for every event, so it shows nothing of a closed exchange.
-            return file_response(embed, "text/html", _EMBEDDED, asked)
+            headers = _OVERLAID if path.startswith("overlay/") else _EMBEDDED
+            return file_response(embed, "text/html", headers, asked)
         index = self._files.get("index.html")
         if index is None:
             return Response(_MISSING, 404, _NEVER, "text/plain")

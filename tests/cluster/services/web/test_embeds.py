@@ -126,6 +126,8 @@ def test_shared_card_is_live_on_another_site_and_leads_to_the_event(
         assert picture.getpixel((300, 399)) == (0, 0, 0, 0)
         assert Axe().run(page).response["violations"] == []
         keep_picture(page, "overlay")
+        page.add_style_tag(content=".qr { display: none !important }")  # As OBS adds custom CSS.
+        expect(page.locator(".qr")).to_be_hidden()
 
 
 def test_each_kind_of_event_has_a_card_in_each_language(chromium: Chromium, venue: Venue) -> None:

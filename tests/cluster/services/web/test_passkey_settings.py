@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.services.web.http.page_headers import POLICY
-from quorumbook.cluster.services.web.pages import EMBED_POLICY, PAGE_NAMES
+from quorumbook.cluster.services.web.pages import EMBED_POLICY, OVERLAY_POLICY, PAGE_NAMES
 from quorumbook.cluster.services.web.settings import WebSettings, load_settings
 from quorumbook.config import ConfigError
 from tests.cluster.services.web.conftest import Venue
@@ -121,9 +121,12 @@ def test_proxy_serves_the_page_itself_and_no_script_of_a_web_process_can_run(
         assert page.headers["content-security-policy"] == POLICY
     for script in re.findall(r'"(/assets/[^"]+\.js)"', proxy("GET", "/").content.decode()):
         assert "javascript" in proxy("GET", script).headers["content-type"]
-    for path in ("/embed/events/1", "/overlay/series/eth"):
+    for path, policy in (
+        ("/embed/events/1", EMBED_POLICY),
+        ("/overlay/series/eth", OVERLAY_POLICY),
+    ):
         embed = proxy("GET", path)
         assert b"/assets/embed-" in embed.content, path
-        assert embed.headers["content-security-policy"] == EMBED_POLICY
+        assert embed.headers["content-security-policy"] == policy
     for path in ("/v1/status", "/docs", "/unknown"):
         assert proxy("GET", path).headers["content-security-policy"].startswith("sandbox;"), path

@@ -1,6 +1,7 @@
 """Unmodified Polymarket clients from PyPI and npm trade on this exchange."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -24,12 +25,12 @@ from tests.support.web.web_process import OtherWeb
 CLOB_V2 = "py-clob-client-v2==1.2.1"
 PACKAGES = (
     *("polymarket-client==0.14.0", "py-clob-client==0.34.6", CLOB_V2),
-    "ccxt==4.6.0",
+    "ccxt==4.6.1",
 )
 NAUTILUS_PACKAGES = ("nautilus_trader==1.231.0", CLOB_V2, "websockets==15.0.1")
 JAVASCRIPT_PACKAGES = (
     *("@polymarket/client@0.2.0", "@polymarket/clob-client-v2@1.1.0"),
-    *("@polymarket/clob-client@5.8.1", "ethers@5.8.0", "viem@2.58.13"),
+    *("@polymarket/clob-client@5.8.1", "ethers@5.8.0", "viem@2.58.24"),
 )
 PROGRAMS = ROOT / "tests/support/web/public_clients"
 PAGE = ROOT / "docs" / "traders" / "public-clients.md"
@@ -147,6 +148,17 @@ def test_javascript_example_in_the_polymarket_docs_runs(
     venue: Venue, node: NodePackages, folder: Path, example: tuple[str, str]
 ) -> None:
     assert node.run(at_server(venue, example[1]), folder=folder).startswith("live")
+
+
+def test_javascript_example_leaves_no_address_of_polymarket(
+    venue: Venue, node: NodePackages, folder: Path
+) -> None:
+    program = dict(examples("js"))["@polymarket/client"].partition("const key")[0]
+    printed = node.run(
+        at_server(venue, program) + "console.log(JSON.stringify(environment))", folder=folder
+    )
+
+    assert set(re.findall(r"://([^/\"]+)", printed)) == {venue.url.partition("://")[2]}
 
 
 def at_server(venue: Venue, program: str) -> str:

@@ -251,6 +251,26 @@ def test_market_channel_sends_all_documented_events(
         assert (result["winning_asset_id"], result["winning_outcome"]) == (no, "No")
 
 
+def test_each_level_update_has_the_next_number_and_a_book_the_last(
+    venue: Venue, traders: Traders
+) -> None:
+    alice, market = traders.alice, venue.open_market("Numbered")
+    yes, no = tokens(alice, market)
+    with channel(venue, "market", assets_ids=[yes]) as socket:
+        (first,) = read_until(socket, event_type="book")
+        messages = []
+        for price in (40, 41):
+            alice.place(yes, price, 1)
+            messages += read_until(socket, event_type="price_change")
+        traders.bob.place(no, 60, 2)
+        *more, book = read_until(socket, event_type="book")
+    changes = [one for message in messages + more for one in message.get("price_changes", ())]
+
+    assert [one["seq"] for one in (first, *changes)] == list(range(len(changes) + 1))
+    assert book["seq"] == len(changes) > 2
+    assert {one["epoch"] for one in (*changes, book)} == {first["epoch"]}
+
+
 def test_market_channel_applies_subscription_changes_in_order(
     venue: Venue, traders: Traders
 ) -> None:

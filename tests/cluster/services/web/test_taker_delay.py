@@ -134,6 +134,7 @@ def test_polymarket_order_is_delayed_and_then_matched_or_canceled(venue: Venue) 
     one, bot = Delayed(venue, 250), Program(venue)
     token = tokens(bot, one.market)[0]
     assert bot("GET", f"/markets/{condition_text(one.market)}").json["seconds_delay"] == 1
+    assert 0 < bot("GET", f"/gamma/markets/{one.market}").json["takerDelayMs"] <= 1_000
     assert bot("POST", "/order", bot.order(token, 50, 5)).json["status"] == "matched"
     operate(venue, lambda admin: admin.set_taker_delay(one.market, 10 * 10**9))
     order = bot.order(token, 50, 6)

@@ -2,30 +2,29 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 
-import { createSecureClient, forkEnvironmentConfig } from '@polymarket/client';
+import { createSecureClient, forkEnvironmentConfig, production } from '@polymarket/client';
 import { privateKey } from '@polymarket/client/viem';
 import { http } from 'viem';
 
 const [URL, ALICE, BOB, MARKET] = process.argv.slice(2);
 const SOCKETS = URL.replace('http', 'ws');
-const missing = { rest: `${URL}/missing`, ws: `${SOCKETS}/missing` };
+const offline = JSON.parse(JSON.stringify(production), (_, value) =>
+  /^https?:/.test(value) ? `${URL}/missing` : /^wss?:/.test(value) ? `${SOCKETS}/missing` : value,
+);
 
 /** Returns settings in which every address is that of this server. */
 const environment = (headers) =>
   forkEnvironmentConfig({
     name: 'quorumbook',
     chainId: 80002,
-    rpc: missing.rest,
     clob: { rest: URL, market: { ws: `${SOCKETS}/ws/market` }, user: { ws: `${SOCKETS}/ws/user` } },
     gamma: { rest: `${URL}/gamma` },
     data: { rest: `${URL}/data-api`, headers },
-    ...{ relayer: missing, perps: missing, rtds: missing, sports: missing },
-    combos: { ...missing, collateralReturn: missing },
-  });
+  }, offline);
 
 /** Returns a client that can read its positions. */
 async function trader(file) {
-  const signer = privateKey(`0x${fs.readFileSync(file, 'utf8').trim()}`, { transport: http(missing.rest) });
+  const signer = privateKey(`0x${fs.readFileSync(file, 'utf8').trim()}`, { transport: http(offline.rpc) });
   const wallet = await signer.getAddress();
   const { credentials } = await createSecureClient({ signer, wallet, environment: environment() });
   const login = { Authorization: `Basic ${btoa(`${credentials.key}:${credentials.passphrase}`)}` };

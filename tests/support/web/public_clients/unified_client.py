@@ -139,7 +139,7 @@ async def read_account(alice: Any, yes: str, bid: Any) -> None:
     assert [one.asset_id for one in await items(alice.list_trades(taker_only=False))] == [yes]
     (fill,) = await items(alice.list_account_trades(market=MARKET))
     assert fill.maker_orders[0].order_id == bid.order_id
-    (resting,) = await items(alice.list_open_orders(asset_id=yes))
+    (resting,) = await items(alice.list_open_orders(market=MARKET, asset_id=yes))
     assert resting == await alice.get_order(order_id=bid.order_id)
     assert (await alice.get_balance_allowance(asset_type="COLLATERAL")).balance == 997_000_000
     assert not await alice.get_closed_only_mode()

@@ -83,6 +83,7 @@ async def market_view(services: Services, row: Row) -> Json:
         "orderPriceMinTickSize": float(known.tick_text),
         "orderMinSize": known.least_lots / SHARE,
         "secondsDelay": known.delay_seconds,
+        "takerDelayMs": known.delay_ms,
         "bestBid": bid / PRICE_SCALE,
         "bestAsk": ask / PRICE_SCALE,
         "spread": (ask - bid) / PRICE_SCALE,

@@ -89,6 +89,11 @@ class KnownMarket(NamedTuple):
         return -(-self.details.taker_delay_ns // 10**9)
 
     @property
+    def delay_ms(self) -> int:
+        """Return the taker delay in milliseconds, rounded up."""
+        return -(-self.details.taker_delay_ns // 10**6)
+
+    @property
     def least_lots(self) -> int:
         """Return the smallest order."""
         rules = self.details.rules

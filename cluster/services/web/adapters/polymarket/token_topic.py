@@ -1,5 +1,6 @@
 """The public stream of a token: each message is written once, for all who follow."""
 
+import secrets
 import time
 from typing import Final
 
@@ -38,6 +39,8 @@ class TokenTopic(Topic):
             "market": condition_text(token.market),
             "asset_id": token_text(services.key, token),
         }
+        # Clients find missed updates by these. Another process, or a new feed, counts anew.
+        self._epoch, self._updates = secrets.token_hex(8), 0
         self._best = self._best_prices()
         self.custom: Final[set[Follower]] = set()
         """The followers that have asked for `best_bid_ask`."""
@@ -76,7 +79,9 @@ class TokenTopic(Topic):
     def _take(self, change: Change) -> None:
         if change.grid is not None:
             self._change_grid(change.grid)
-        if change.levels and not change.renewed:
+        if change.renewed:
+            self._epoch, self._updates = secrets.token_hex(8), 0
+        elif change.levels:
             self.publish(self._write_levels(change))
         for one in change.trades:
             self.publish(self._write_trade(one))
@@ -114,10 +119,14 @@ class TokenTopic(Topic):
 
     def _write_snapshot(self) -> bytes:
         book = summarize(self._services, self._known, self._token, self._feed)
-        return encode({"event_type": "book", **asdict(book)})
+        return encode(
+            {"event_type": "book", **asdict(book), "epoch": self._epoch, "seq": self._updates}
+        )
 
     def _write_levels(self, change: Change) -> bytes:
         bid, ask = self._best_prices()
+        first = self._updates + 1
+        self._updates += len(change.levels)
         changes = [
             {
                 "asset_id": self._names["asset_id"],
@@ -125,10 +134,12 @@ class TokenTopic(Topic):
                 "size": shares,
                 "side": "BUY" if (side == "bid") is self._token.is_yes else "SELL",
                 "hash": "",
+                "epoch": self._epoch,
+                "seq": number,
                 "best_bid": price_text(bid),
                 "best_ask": price_text(ask),
             }
-            for side, price, shares in change.levels
+            for number, (side, price, shares) in enumerate(change.levels, first)
         ]
         fields = {"market": self._names["market"], "price_changes": changes}
         return encode({"event_type": "price_change", **fields, "timestamp": now_text()})
