@@ -97,7 +97,7 @@ class QuietCluster(Cluster):
         dialled: list[str] = []
         dial = self.network.dial
 
-        def counted(loop, factory, host, port):  # type: ignore[no-untyped-def]  # noqa: ANN001, ANN202
+        def counted(loop, factory, host, port):  # type: ignore[no-untyped-def]
             if loop is self.loop:
                 dialled.append(host)
             return dial(loop, factory, host, port)
