@@ -138,7 +138,7 @@ class _Community:
         until_answered(loser, {f"/v1/markets/{_HOME}": {"state": "open"}})
         buy(self._winner, "yes", "0.4", _HOME)
         buy(loser, "no", "0.6", _HOME)
-        markets.await_quotes(cluster)
+        markets.await_quotes(cluster, member=loser)
         buy(loser, "yes", "0.9", markets.QUOTED)
         _ask(_become_founder(cluster), "Will it rain on Thursday?")
         markets.await_quotes(cluster, _FIRST_QUESTION)
