@@ -10,8 +10,6 @@ from typing import Final
 # Rules 2
 SWITCHING_RULES: Final = 2
 """An operator can switch to newer rules with RULES_SET."""
-REGISTERED_KEYS: Final = 2
-"""An owner's wallet can register keys for its account."""
 GRADUAL_REFERENCE_PRICE: Final = 2
 """The reference price follows trades gradually, instead of jumping to the last fill."""
 OWN_TRADES_MOVE_NO_PRICE: Final = 2

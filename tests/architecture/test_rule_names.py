@@ -5,13 +5,21 @@ import re
 
 import pytest
 
-from quorumbook.node.domain import since
+from quorumbook.node.domain import commands, since
+from quorumbook.node.domain.command_senders import COMMAND_SINCE
 from quorumbook.node.domain.entries import NEWEST_RULES
 from tests.support.paths import ROOT
 
 PACKAGES = ("node", "client", "cluster")
 VERSION = re.compile(r"(.*\.)?(rules_version|next_rules|rules)")
 CHANGES = {name: value for name, value in vars(since).items() if name.isupper()}
+NEW_COMMANDS = {
+    "PARLAYS": commands.PARLAY_PLACE,
+    "RATE_FACTORS": commands.RATE_SET,
+    "HEARTBEATS": commands.KEEP_ALIVE,
+    "STAFF": commands.STAFF_APPOINT,
+}
+"""These changes are new commands, whose layouts say which rules allow them."""
 
 
 def bare_comparisons(source: str) -> list[int]:
@@ -48,5 +56,6 @@ def test_no_code_compares_the_rules_with_a_bare_number(sources: dict[str, str]) 
 def test_every_named_change_is_used_and_belongs_to_known_rules(sources: dict[str, str]) -> None:
     used = {name for text in sources.values() for name in re.findall(r"\bsince\.([A-Z_]+)", text)}
 
-    assert set(CHANGES) == used
+    assert set(CHANGES) == used | NEW_COMMANDS.keys()
+    assert all(CHANGES[name] == COMMAND_SINCE[kind] for name, kind in NEW_COMMANDS.items())
     assert set(CHANGES.values()) == set(range(2, NEWEST_RULES + 1))
