@@ -19,11 +19,12 @@ from quorumbook.client.history.source import update_source
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import ensure_key, holds_cluster
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.runtime.local.settings_files import write_values
+from quorumbook.cluster.runtime.local.settings_files import read_values, write_values
 from quorumbook.cluster.services.webhooks.settings import KEY, SETTINGS
 from quorumbook.cluster.services.webhooks.signing import read_secrets, signed_headers
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request, RequestError
+from quorumbook.node.domain.terms import Intent
 from tests.support.commands import basic as c
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import ME, Exchange
@@ -172,6 +173,21 @@ def test_waiting_events_of_a_deselected_type_are_dropped(site: Site) -> None:
             wait_until(lambda: site.queue("backend")["waiting"] == 0)
     assert site.deposits_at("backend") == [1, 2, 3]
     assert {event["type"] for event in site.received("backend")[before:]} == {"deposit.credited"}
+
+
+def test_waiting_fill_is_dropped_once_it_no_longer_counts_as_large(site: Site) -> None:
+    for shares in (1_000, 2_000):
+        site.exchange.trade(Intent.BUY_YES, shares, 0.5)
+    site.deposit(1)
+    with site.sender():
+        wait_until(lambda: site.is_serving() and site.queue("backend")["waiting"] == 9)
+    write_values(site.data / SETTINGS, read_values(site.data / SETTINGS) | {"large_fill": 2_000})
+
+    with site.receiver("backend"), site.sender():
+        wait_until(lambda: site.deposits in site.deposits_at("backend"))
+
+    fills = [event for event in site.received("backend") if event["type"] == "fill.large"]
+    assert [fill["data"]["shares"] for fill in fills] == ["2000"]
 
 
 @contextmanager
