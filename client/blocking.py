@@ -149,6 +149,8 @@ class BlockingAdministration(Blocking[Administration]):
     propose_event = blocking(Administration.propose_event)
     propose_markets = blocking(Administration.propose_markets)
     clarify_event = blocking(Administration.clarify_event)
+    withdraw_results = blocking(Administration.withdraw_results)
+    halt_event = blocking(Administration.halt_event)
     reopen_event = blocking(Administration.reopen_event)
     set_event_times = blocking(Administration.set_event_times)
     add_outcome = blocking(Administration.add_outcome)
@@ -177,6 +179,7 @@ class BlockingAdministration(Blocking[Administration]):
     require_signatures = blocking(Administration.require_signatures)
     join_vote = blocking(Administration.join_vote)
     set_withdrawal_terms = blocking(Administration.set_withdrawal_terms)
+    end_vote = blocking(Administration.end_vote)
     withdraw_votes = blocking(Administration.withdraw_votes)
     checkpoint = blocking(Administration.checkpoint)
 

@@ -193,6 +193,8 @@ EXPLANATIONS: Final[dict[Code, str]] = {
         "the maker's price or liquidity is out of range, or the market has other ones already"
     ),
     Code.NOTE_INVALID: "the note is empty or was added before, or the event has 32 notes",
+    Code.UNKNOWN_VOTE: "there is no such vote: it was executed, has expired or was ended",
+    Code.STEP_INVALID: "a step has 2 to 4 commands about events, which concern different markets",
     Code.EVENT_CHANGED: (
         "a market of the event was added or settled since the command was written; nothing was "
         "changed, so write it again"

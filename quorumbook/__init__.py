@@ -81,6 +81,7 @@ if TYPE_CHECKING:
         OutcomeNamed,
         ResolutionDisputed,
         ResolutionProposed,
+        ResolutionWithdrawn,
         ScheduleChanged,
         TakerDelaySet,
     )
@@ -228,6 +229,7 @@ __all__ = [
     "ResolutionDisputed",
     "ResolutionProposed",
     "ResolutionStage",
+    "ResolutionWithdrawn",
     "Rights",
     "Role",
     "ScheduleChanged",

@@ -36,6 +36,7 @@ from quorumbook.node.domain.terms import (
     Role,
     Scope,
 )
+from quorumbook.node.domain.vote_ids import id_of
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -255,11 +256,12 @@ class Administration:
         winners: Iterable[int] | None,
         evidence: bytes,
     ) -> Reply:
-        """Close an event, and propose YES for `winners` and NO for the others. It needs rules 9.
+        """Propose YES for `winners` and NO for the other markets of an event. It needs rules 9.
 
         `unsettled` are the numbers of all its markets without a final price; it is rejected if they
         have changed. It replaces every proposal and decides every dispute, or changes nothing.
-        With None as `winners`, the event is void, and all outcomes are paid the same.
+        With None as `winners`, the event is void, and all outcomes are paid the same. The markets
+        are halted until the result is final, and close then; under rules 9, they close at once.
         """
         event = await self._sender.names.event(event)
         markets, chosen = list(unsettled), list(winners or ())
@@ -302,8 +304,28 @@ class Administration:
         market = await self._sender.names.market(market)
         return await self._sender.execute(lambda f: f.event_clarify(event, market, text_hash))
 
+    async def withdraw_results(
+        self, event: EventId, evidence: bytes, markets: Iterable[int] = ()
+    ) -> Reply:
+        """Delete the results of an event that are not final, or of up to 40 of its markets.
+
+        The markets stay halted until they are opened. It needs rules 10.
+        """
+        event = await self._sender.names.event(event)
+        listed = _market_field("markets", markets, LISTED_SIZE)
+        return await self._sender.execute(lambda f: f.results_withdraw(event, evidence, listed))
+
+    async def halt_event(self, event: EventId, market: MarketId = 0) -> Reply:
+        """Halt an event, or one of its markets, until a command opens it. It needs rules 10.
+
+        That includes markets that are in an auction, or that would open by themselves later.
+        """
+        event = await self._sender.names.event(event)
+        market = await self._sender.names.market(market)
+        return await self._sender.execute(lambda f: f.event_halt(event, market))
+
     async def reopen_event(self, event: EventId) -> Reply:
-        """Open all halted markets of an event that have no proposed result. It needs rules 9."""
+        """Open the halted markets of an event that have no result coming. It needs rules 9."""
         event = await self._sender.names.event(event)
         return await self._sender.execute(lambda f: f.event_reopen(event))
 
@@ -520,6 +542,15 @@ class Administration:
         check_kind(vote, VoteRecord, "vote")
         body = vote.body[: vote.length]
         return await self._sender.execute(lambda f: f.repeat(vote.command, body))
+
+    async def end_vote(self, vote: VoteRecord) -> Reply:
+        """Withdraw one vote of this key, or refuse another person's result or note.
+
+        The vote is from `queries.votes()` or `staff_votes()`. It needs rules 10.
+        """
+        check_kind(vote, VoteRecord, "vote")
+        command_id = id_of(vote.command, vote.body[: vote.length])
+        return await self._sender.execute(lambda f: f.vote_end(vote.number, command_id))
 
     async def withdraw_votes(self) -> Reply:
         """Withdraw all waiting votes of this key."""

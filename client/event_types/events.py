@@ -66,6 +66,7 @@ Event = (
     | public_events.MarketArchived
     | public_events.TakerDelaySet
     | public_events.Clarified
+    | public_events.ResolutionWithdrawn
     | venue_events.AccountOpened
     | venue_events.EventCreated
     | venue_events.KeyGranted
@@ -143,6 +144,7 @@ _BODIES: dict[int, tuple[type[Event], Struct]] = {
     layout.MARKET_ARCHIVED: (public_events.MarketArchived, formats.MARKET_ARCHIVED),
     layout.TAKER_DELAY_CHANGED: (public_events.TakerDelaySet, formats.TAKER_DELAY_CHANGED),
     layout.CLARIFIED: (public_events.Clarified, formats.CLARIFIED),
+    layout.RESOLUTION_WITHDRAWN: (public_events.ResolutionWithdrawn, formats.RESOLUTION_WITHDRAWN),
     layout.ACCOUNT_OPENED: (venue_events.AccountOpened, formats.ACCOUNT_OPENED),
     layout.EVENT_CREATED: (venue_events.EventCreated, formats.EVENT_CREATED),
     layout.KEY_GRANTED: (venue_events.KeyGranted, formats.KEY_GRANTED),

@@ -326,3 +326,13 @@ class Clarified(NamedTuple):
     """The market that the note is about, or 0 for the whole event."""
     text_hash: bytes
     """As in EVENT_CLARIFY."""
+
+
+class ResolutionWithdrawn(NamedTuple):
+    """A result that was proposed or disputed is deleted. The market stays halted or closed."""
+
+    header: Header
+    key: int
+    """Key that has withdrawn it."""
+    evidence: bytes
+    """Hash of the reason."""

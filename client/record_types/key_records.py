@@ -118,11 +118,35 @@ def parse_signing(record: bytes) -> SigningRecord:
     return _signing(formats.SIGNING.unpack(record))
 
 
+def _vote(fields: tuple[Any, ...]) -> VoteRecord:
+    return VoteRecord(
+        number=fields[0],
+        key=fields[1],
+        command=fields[2],
+        expiry_ns=fields[3],
+        topic=fields[4],
+        length=fields[5],
+        body=fields[7],
+    )
+
+
 def parse_votes(records: bytes) -> list[VoteRecord]:
     """Read VOTE records."""
-    return list(map(VoteRecord._make, formats.VOTE.iter_unpack(records)))
+    return list(map(_vote, formats.VOTE.iter_unpack(records)))
+
+
+def _long_vote(fields: tuple[Any, ...]) -> LongVoteRecord:
+    return LongVoteRecord(
+        number=fields[0],
+        key=fields[1],
+        command=fields[2],
+        expiry_ns=fields[3],
+        topic=fields[4],
+        length=fields[5],
+        body=fields[7],
+    )
 
 
 def parse_long_votes(records: bytes) -> list[LongVoteRecord]:
     """Read LONG_VOTE records."""
-    return list(map(LongVoteRecord._make, formats.LONG_VOTE.iter_unpack(records)))
+    return list(map(_long_vote, formats.LONG_VOTE.iter_unpack(records)))

@@ -68,7 +68,10 @@ class AttestationRecord(NamedTuple):
 
 @prints(stage=ResolutionStage)
 class ResolutionRecord(NamedTuple):
-    """The pending resolution of a closed market. The record number is the market's."""
+    """The pending resolution of a market that is closed or halted.
+
+    The record number is the market's.
+    """
 
     market: int
     """Number of the market."""
@@ -85,10 +88,12 @@ class ResolutionRecord(NamedTuple):
     attestations: tuple[AttestationRecord, ...]
     """16 slots: key i32, price i32, evidence 32 bytes.
 
-    If `count` is 0, the first key is `held_by`: see DISPUTE.
+    If `count` is 0, the first key is `held_by` (see DISPUTE), and the first price is `eliminated`.
     """
     held_by: int = 0
     """Key of the operator or stopper after whose command only operators decide, else 0."""
+    eliminated: int = 0
+    """1 if people have eliminated the outcome while its rivals went on, since rules 10; else 0."""
 
 
 @prints(scope=PauseScope, level=PauseLevel)
@@ -186,5 +191,5 @@ def parse_resolution(record: bytes) -> ResolutionRecord:
     """Read the pending resolution of a market."""
     *fields, count, slots = formats.RESOLUTION.unpack_from(record)
     used = formats.ATTESTATION.iter_unpack(slots[: count * formats.ATTESTATION.size])
-    held_by = 0 if count else formats.ATTESTATION.unpack_from(slots)[0]
-    return ResolutionRecord._make((*fields, tuple(map(AttestationRecord._make, used)), held_by))
+    marks = (0, 0) if count else formats.ATTESTATION.unpack_from(slots)[:2]
+    return ResolutionRecord._make((*fields, tuple(map(AttestationRecord._make, used)), *marks))

@@ -31,6 +31,7 @@ _DROPPED: Final = frozenset(
         *(commands.EVENT_RESOLVE, commands.PROPOSE, commands.DECIDE, commands.AUCTION_CALL),
         *(commands.APPROVAL_SET, commands.AGENT_SET, commands.KEY_GRANT, commands.EVENT_PROPOSE),
         *(commands.MARKETS_PROPOSE, commands.EVENT_REOPEN, commands.OUTCOME_ADD),
+        *(commands.RESULTS_WITHDRAW, commands.EVENT_STEP),
         *(commands.EVENT_TIMES, commands.STAFF_APPOINT, commands.MAKER_FUND),
     }
 )

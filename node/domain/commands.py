@@ -383,10 +383,11 @@ EVENT_CLOSE_LAST_MARKET: Final = 20  # i32
 EVENT_CLOSE_SIZE: Final = 24
 
 EVENT_PROPOSE: Final = 119
-"""Closes an event and proposes the results of all its unsettled markets, or changes nothing.
+"""Proposes the results of all unsettled markets of an event, or changes nothing.
 
-It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an exclusive event,
-all windows then end together.
+They are halted and lose their orders, and close when the result is final; under rules 9, they close
+at once. It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an
+exclusive event, all windows then end together.
 """
 EVENT_PROPOSE_EVENT: Final = 16  # i32
 EVENT_PROPOSE_LAST_MARKET: Final = 20  # i32
@@ -736,10 +737,11 @@ MAKER_PAUSE_PAUSED: Final = 24  # i32
 MAKER_PAUSE_SIZE: Final = 32
 
 MARKETS_PROPOSE: Final = 125
-"""Closes some markets of an event and proposes one price for them, while the others go on.
+"""Proposes one price for some markets of an event, while the others go on.
 
-In an exclusive event, that eliminates outcomes: each is only halted and loses its orders, and
-closes when its result is final. Two named outcomes must remain.
+Each is halted and loses its orders, and closes when its result is final; under rules 9, an
+independent market closes at once. In an exclusive event, that eliminates outcomes, and two named
+ones must remain.
 """
 MARKETS_PROPOSE_EVENT: Final = 16  # i32
 MARKETS_PROPOSE_PRICE: Final = 20  # i32
@@ -760,7 +762,11 @@ EVENT_CLARIFY_TEXT_HASH: Final = 24  # bytes 32
 EVENT_CLARIFY_SIZE: Final = 56
 
 EVENT_REOPEN: Final = 100
-"""Opens every halted market of an event that has no proposed result. `result` is their number."""
+"""Opens every halted market of an event whose result is neither proposed nor, since rules 10,
+signed.
+
+`result` is their number.
+"""
 EVENT_REOPEN_EVENT: Final = 16  # i32
 EVENT_REOPEN_SIZE: Final = 24
 
@@ -777,6 +783,47 @@ EVENT_TIMES_SIZE: Final = 40
 OUTCOME_ADD: Final = 102
 """Names a placeholder, like OUTCOME_NAME, and opens it."""
 # As in OUTCOME_NAME: market, name.
+
+EVENT_HALT: Final = 75
+"""Halts the named markets of an event that have not closed, until a command opens them.
+
+That includes those that a timer or a circuit breaker would open. An auction loses its orders.
+"""
+EVENT_HALT_EVENT: Final = 16  # i32
+EVENT_HALT_MARKET: Final = 20  # i32
+EVENT_HALT_SIZE: Final = 24
+
+RESULTS_WITHDRAW: Final = 76
+"""Deletes results that are proposed or disputed.
+
+Their markets stay halted, or closed if they have closed. If operators send it, resolvers and staff
+have no more say about a closed one.
+"""
+RESULTS_WITHDRAW_EVENT: Final = 16  # i32
+RESULTS_WITHDRAW_EVIDENCE: Final = 24  # bytes 32
+RESULTS_WITHDRAW_MARKETS: Final = 56  # bytes 160
+RESULTS_WITHDRAW_SIZE: Final = 216
+
+VOTE_END: Final = 77
+"""Withdraws one vote of the sender.
+
+With another person's vote, it refuses a result or a note that the sender could confirm, which ends
+all votes for it. Staff cannot end an operator's vote.
+"""
+VOTE_END_VOTE: Final = 16  # i64
+VOTE_END_ID: Final = 24  # i64
+VOTE_END_SIZE: Final = 32
+
+EVENT_STEP: Final = 78
+"""Executes 2 to 4 commands as one vote, such as the results of a match and of its lines.
+
+All of them, or none.
+
+Each is about another event, except that an independent event may have several MARKETS_PROPOSE for
+different markets, and an EVENT_HALT.
+"""
+EVENT_STEP_PARTS: Final = 16  # bytes 256
+EVENT_STEP_SIZE: Final = 272
 
 FRAME_LENGTH: Final = 0
 """Every frame begins with `length i32, type i16, flags i16`."""

@@ -52,3 +52,20 @@ def void_prices(is_exclusive: bool, settled_sum: int, are_named: list[bool]) -> 
         left -= price
         sharing -= int(is_named)
     return prices
+
+
+def event_prices(
+    is_exclusive: bool, settled_sum: int, are_named: list[bool], voids: bool, bits: bytes
+) -> list[int]:
+    """Return the price that an EVENT_PROPOSE gives each unsettled market.
+
+    Its field `winners` has the `bits`. In a void, they mark the outcomes that are out instead.
+    """
+    are_marked = [False] * len(are_named)
+    for place in winner_places(bits):
+        if place < len(are_marked):
+            are_marked[place] = True
+    if not voids:
+        return [PRICE_SCALE if is_marked else 0 for is_marked in are_marked]
+    shares = [is_named and not are_marked[place] for place, is_named in enumerate(are_named)]
+    return void_prices(is_exclusive, settled_sum, shares)

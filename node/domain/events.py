@@ -359,6 +359,12 @@ CLARIFIED_ABOUT: Final = 40  # i32
 CLARIFIED_TEXT_HASH: Final = 48  # bytes 32
 CLARIFIED_SIZE: Final = 80
 
+RESOLUTION_WITHDRAWN: Final = 214
+"""A result that was proposed or disputed is deleted. The market stays halted or closed."""
+RESOLUTION_WITHDRAWN_KEY: Final = 40  # i32
+RESOLUTION_WITHDRAWN_EVIDENCE: Final = 48  # bytes 32
+RESOLUTION_WITHDRAWN_SIZE: Final = 80
+
 ACCOUNT_OPENED: Final = 224
 """An account was opened. `mode` is its `AccountMode`, `address` its owner."""
 ACCOUNT_OPENED_ACCOUNT: Final = 40  # i32
@@ -570,6 +576,7 @@ class EventType(IntEnum):
     MARKET_ARCHIVED = MARKET_ARCHIVED
     TAKER_DELAY_CHANGED = TAKER_DELAY_CHANGED
     CLARIFIED = CLARIFIED
+    RESOLUTION_WITHDRAWN = RESOLUTION_WITHDRAWN
     ACCOUNT_OPENED = ACCOUNT_OPENED
     EVENT_CREATED = EVENT_CREATED
     KEY_GRANTED = KEY_GRANTED

@@ -271,7 +271,10 @@ ATTESTATION_EVIDENCE: Final = 8  # bytes 32
 ATTESTATION_SIZE: Final = 40
 
 RESOLUTION: Final = 19
-"""The pending resolution of a closed market. The record number is the market's."""
+"""The pending resolution of a market that is closed or halted.
+
+The record number is the market's.
+"""
 RESOLUTION_MARKET: Final = 0  # i32
 RESOLUTION_STAGE: Final = 4  # i32
 RESOLUTION_ROUND: Final = 8  # i32
@@ -410,6 +413,7 @@ VOTE_COMMAND: Final = 12  # i32
 VOTE_EXPIRY: Final = 16  # i64
 VOTE_TOPIC: Final = 24  # i64
 VOTE_LENGTH: Final = 32  # i32
+VOTE_OVERTAKEN: Final = 36  # i32
 VOTE_BODY: Final = 40  # bytes 128
 VOTE_SIZE: Final = 168
 
@@ -421,6 +425,7 @@ LONG_VOTE_COMMAND: Final = 12  # i32
 LONG_VOTE_EXPIRY: Final = 16  # i64
 LONG_VOTE_TOPIC: Final = 24  # i64
 LONG_VOTE_LENGTH: Final = 32  # i32
+LONG_VOTE_OVERTAKEN: Final = 36  # i32
 LONG_VOTE_BODY: Final = 40  # bytes 256
 LONG_VOTE_SIZE: Final = 296
 

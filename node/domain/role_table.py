@@ -99,6 +99,7 @@ ROWS: Final[dict[int, Row]] = {
     commands.STOP_LIFT: Row({TRADER: YES, OPERATOR: YES}, {OPERATOR: VOTE}),
     commands.PAUSE: Row({OPERATOR: YES, STOPPER: LIMITED}, {OPERATOR: LIMITED_OR_VOTE}),
     commands.MARKET_HALT: _with_staff(Row({OPERATOR: YES, STOPPER: YES}, {})),
+    commands.EVENT_HALT: _with_staff(Row({OPERATOR: YES, STOPPER: YES}, {})),
     # New markets.
     commands.EVENT_CREATE: _CREATE,
     commands.MARKET_CREATE: _CREATE,
@@ -127,6 +128,8 @@ ROWS: Final[dict[int, Row]] = {
     commands.PROPOSE: _GOVERN,
     commands.DECIDE: _GOVERN,
     commands.MARKETS_PROPOSE: _with_staff(_GOVERN),
+    commands.RESULTS_WITHDRAW: _with_staff(_GOVERN),
+    commands.EVENT_STEP: _with_staff(_GOVERN),
     # Changes of an event that trades.
     commands.EVENT_CLARIFY: _with_staff(_GOVERN),
     commands.EVENT_REOPEN: _with_staff(_GOVERN),
@@ -151,6 +154,7 @@ ROWS: Final[dict[int, Row]] = {
     commands.PROTECT: Row({OPERATOR: VOTE}, {}),
     commands.SIGNATURES_REQUIRE: Row({OPERATOR: VOTE}, {}),
     commands.VOTES_WITHDRAW: Row({OPERATOR: YES, STAFF: YES}, {}),
+    commands.VOTE_END: Row({OPERATOR: YES, STAFF: YES}, {}),
     commands.CHECKPOINT: Row({OPERATOR: YES}, {}),
     # It would give a key to an address whose owner deposits later.
     commands.ACCOUNT_OPEN: _UNPROTECTED,

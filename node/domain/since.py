@@ -147,3 +147,14 @@ FIRST_TRADES_LOWER_SHARES: Final = 10
 """An outcome's first trade lowers its fallback price at once, in favour of untraded outcomes."""
 SIGNED_RESULTS_HALT: Final = 10
 """A market whose result is signed or proposed does not trade, whoever or whatever would open it."""
+RESULTS_CAN_BE_WITHDRAWN: Final = 10
+"""A result only halts its markets until it is final, and can be withdrawn until then."""
+SIGNATURES_END_BY_MARKET: Final = 10
+"""A result, a dispute or the signer's next signature ends only the votes for the same markets.
+
+Staff never end an operator's vote. The switch to these rules ends the waiting votes about events.
+"""
+VOIDS_LEAVE_OUT_LOSERS: Final = 10
+"""A void can pay 0 for the outcomes that are eliminated, while the others share."""
+LATE_OUTCOMES_WAIT_FOR_RIVALS: Final = 10
+"""One member of staff cannot open an outcome for the first time while a rival is halted."""

@@ -10,6 +10,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import command_senders, rights, role_table, since, terms, vault_commands
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.event_steps import parts_of
 from quorumbook.node.engine import venue_settings
 from quorumbook.node.engine.accounts import (
     accounts,
@@ -20,13 +21,20 @@ from quorumbook.node.engine.accounts import (
     keys,
 )
 from quorumbook.node.engine.accounts.accounts import deposit, open_account
-from quorumbook.node.engine.authority import limited_commands, protection, staff_limits, votes
+from quorumbook.node.engine.authority import (
+    limited_commands,
+    protection,
+    result_votes,
+    staff_limits,
+    votes,
+)
 from quorumbook.node.engine.markets import (
     attestations,
     auction,
     complete_sets,
     creation,
     event_commands,
+    known_results,
     lifecycle,
     maker_terms,
     market_terms,
@@ -35,6 +43,7 @@ from quorumbook.node.engine.markets import (
     outcomes,
     payouts,
     resolution,
+    signatures,
     staff_powers,
     trading_hours,
     trading_rules,
@@ -49,6 +58,7 @@ from quorumbook.node.engine.orders.place import place
 from quorumbook.node.engine.orders.replace import replace
 from quorumbook.node.engine.parlays import house, offers
 from quorumbook.node.engine.records.fields import i32_at
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.order_request import OrderRequest
 from quorumbook.node.engine.records.session import Key, Session
 from quorumbook.node.engine.risk import kill_switch, trading_limits, trading_pauses, work_quotas
@@ -171,35 +181,55 @@ class Dispatcher:
         Without a quorum, the operator can still be the second person for a member of staff.
         """
         state = self.state
+        body = votes.body_of(frame, offset)
         if kind in event_commands.KINDS:
-            code = event_commands.check(state, kind, frame, offset)
+            code = event_commands.check(state, kind, body)
         else:
             code = protection.check_vote(state, kind, frame, offset)
         if code is not Code.OK:
             return code
-        body = votes.body_of(frame, offset)
         voters = votes.other_voters(state, key, kind, body)
         staff = [voter for voter in voters if voter.role == terms.STAFF]
         lacks_quorum = len(voters) - len(staff) + 1 < state.protection.quorum
         helps_staff = len(staff) > 0 and lacks_quorum
-        if helps_staff and staff_powers.check_together(state, kind, frame, offset) is Code.OK:
+        if helps_staff and staff_powers.check_together(state, kind, body) is Code.OK:
             return self.act_together(kind, staff[0], key, frame, offset)
         code = votes.cast(state, key, kind, frame, offset, self.result)
         if code is Code.OK:
             code = self.administer(kind, key, frame, offset)
             votes.use_up(state, kind, body, code)
+        return self.note_signature(kind, key, body, code)
+
+    def note_signature(self, kind: i64, key: Key, body: bytes, code: Code) -> Code:
+        """Stop what could exploit a vote that has to wait, and return `code`."""
+        state = self.state
+        if code is Code.VOTES_MISSING and state.rules_version >= since.SIGNED_RESULTS_HALT:
+            self.take_maker_out(signatures.take_precautions(state, key, kind, body))
         return code
+
+    def take_maker_out(self, halted: list[Market]) -> None:
+        """Cancel the maker's orders in the pools of halted markets, where its prices are old."""
+        exclusive: dict[int, Event] = {}
+        for market in halted:
+            if market.event.is_exclusive:
+                exclusive[market.event.number] = market.event
+            else:
+                cancel_makers_orders(self.state, [market])
+        for event in exclusive.values():
+            cancel_makers_orders(self.state, event.markets)
 
     def act_as_staff(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
         """Execute a command of one member of staff, or keep it until a second person agrees."""
         state = self.state
         if staff_powers.needs_two(state, kind, frame, offset):
-            code = staff_powers.check_together(state, kind, frame, offset)
+            body = votes.body_of(frame, offset)
+            code = staff_powers.check_together(state, kind, body)
             if code is not Code.OK:
                 return code
-            voters = votes.other_voters(state, key, kind, votes.body_of(frame, offset))
+            voters = votes.seconders(state, key, kind, body)
             if len(voters) == 0:
-                return votes.store(state, key, kind, frame, offset, 1, self.result)
+                code = votes.store(state, key, kind, frame, offset, 1, self.result)
+                return self.note_signature(kind, key, body, code)
             return self.act_together(kind, key, voters[0], frame, offset)
         code = staff_powers.check_alone(state, key, kind, frame, offset)
         if code is Code.OK and kind == layout.DISPUTE:
@@ -218,7 +248,9 @@ class Dispatcher:
             code = self.administer(kind, staff, frame, offset)
         votes.use_up(self.state, kind, votes.body_of(frame, offset), code)
         if code is Code.OK:
-            self.record_act(kind, staff.number, second.number, frame, offset)
+            for its_kind, body in parts_of(kind, votes.body_of(frame, offset)):
+                part = result_votes.frame_of(body)
+                self.record_act(its_kind, staff.number, second.number, part, 0)
         return code
 
     def record_act(self, kind: i64, key: i64, second_key: i64, frame: bytes, offset: i64) -> None:
@@ -241,12 +273,41 @@ class Dispatcher:
     def change_event(self, kind: i64, deciders: Deciders, frame: bytes, offset: i64) -> Code:
         """Execute a command for several markets of an event."""
         state = self.state
-        code = event_commands.execute(state, kind, deciders, frame, offset, self.result)
-        if code is Code.OK and kind == layout.MARKETS_PROPOSE:
-            event = staff_powers.event_of(state, kind, frame, offset)
+        body = votes.body_of(frame, offset)
+        code = event_commands.execute(state, kind, deciders, body, self.result)
+        if code is not Code.OK:
+            return code
+        for its_kind, its_body in parts_of(kind, body):
+            part = result_votes.frame_of(its_body)
+            event = staff_powers.event_of(state, its_kind, part, 0)
             assert event is not None
-            if event.is_exclusive:  # An elimination changes the price of every other outcome.
+            if its_kind == layout.EVENT_HALT:
+                self.take_maker_out(known_results.halted_by(state, part, 0))
+            elif its_kind == layout.MARKETS_PROPOSE and event.is_exclusive:
+                # An elimination changes the price of every other outcome.
                 cancel_makers_orders(state, event.markets)
+        return code
+
+    def give_result(self, kind: i64, key: Key, frame: bytes, offset: i64) -> Code:
+        """Execute an operator's command about the result of one market, or of its winner."""
+        state = self.state
+        prices: dict[int, int] = {}
+        if state.rules_version >= since.SIGNATURES_END_BY_MARKET:
+            prices = result_votes.results_in(state, kind, votes.body_of(frame, offset))
+        older = result_votes.signatures_about(state, prices)  # While the markets are unsettled.
+        if kind == layout.MARKET_RESOLVE:
+            code = resolution.resolve_market(state, frame, offset)
+        elif kind == layout.MARKET_VOID:
+            code = lifecycle.void_market(state, frame, offset)
+        elif kind == layout.EVENT_RESOLVE:
+            code = outcomes.resolve_event(state, frame, offset)
+        elif kind == layout.PROPOSE:
+            code = resolution.propose(state, key, frame, offset)
+        else:
+            require(kind == layout.DECIDE, "an operator's command without a handler")
+            code = resolution.decide(state, key, frame, offset)
+        if code is Code.OK:
+            result_votes.end_votes(state, older, key.number)
         return code
 
     def halt_market(self, key: Key, frame: bytes, offset: i64) -> Code:
@@ -469,6 +530,8 @@ class Dispatcher:
         if kind == layout.VOTES_WITHDRAW:
             result.value = state.protection.votes.drop_key(key.number)
             return Code.OK
+        if kind == layout.VOTE_END:
+            return signatures.end_vote(state, key, frame, offset)
         if kind == vault_commands.VAULT_BIND:
             return batch_confirmations.bind(state, frame, offset, result)
         if kind == layout.CHECKPOINT:
@@ -489,13 +552,7 @@ class Dispatcher:
             return trading_hours.set_market_times(state, frame, offset)
         if kind == layout.OUTCOME_NAME:
             return outcomes.name_outcome(state, frame, offset)
-        if kind == layout.MARKET_RESOLVE:
-            return resolution.resolve_market(state, frame, offset)
-        if kind == layout.MARKET_VOID:
-            return lifecycle.void_market(state, frame, offset)
-        if kind == layout.EVENT_RESOLVE:
-            return outcomes.resolve_event(state, frame, offset)
-        if kind in event_commands.KINDS:
+        if kind in event_commands.KINDS or kind == layout.EVENT_HALT:
             return self.change_event(kind, Deciders(key.number, 0), frame, offset)
         if kind == layout.STAFF_APPOINT:
             return staff_limits.appoint(state, frame, offset, result)
@@ -507,7 +564,4 @@ class Dispatcher:
             return maker_terms.fund(state, key, frame, offset)
         if kind == layout.MAKER_PAUSE:
             return self.pause_maker(key, frame, offset)
-        if kind == layout.PROPOSE:
-            return resolution.propose(state, frame, offset)
-        require(kind == layout.DECIDE, "an operator's command without a handler")
-        return resolution.decide(state, key, frame, offset)
+        return self.give_result(kind, key, frame, offset)

@@ -897,8 +897,9 @@ class CommandEncoders(FrameBuffer):
     ) -> None:
         """Write the command EVENT_PROPOSE.
 
-        Closes an event and proposes the results of all its unsettled markets, or changes nothing.
-        It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an
+        Proposes the results of all unsettled markets of an event, or changes nothing. They are
+        halted and lose their orders, and close when the result is final; under rules 9, they close
+        at once. It replaces proposals and decides disputes, like PROPOSE, DISPUTE and DECIDE. In an
         exclusive event, all windows then end together.
 
         - `event`: number of the event
@@ -909,7 +910,8 @@ class CommandEncoders(FrameBuffer):
           exclusive event share what is left of 10,000; else 0
         - `evidence`: hash of the evidence
         - `winners`: one bit for each unsettled market, the lowest number first: 1 for 10,000, and 0
-          for 0. An exclusive event has one winner
+          for 0. An exclusive event has one winner. Since rules 10, the bits of its void mark the
+          outcomes that are out, and get 0
         """
         assert len(evidence) == 32
         assert len(winners) == 128
@@ -1585,9 +1587,10 @@ class CommandEncoders(FrameBuffer):
     ) -> None:
         """Write the command MARKETS_PROPOSE.
 
-        Closes some markets of an event and proposes one price for them, while the others go on. In
-        an exclusive event, that eliminates outcomes: each is only halted and loses its orders, and
-        closes when its result is final. Two named outcomes must remain.
+        Proposes one price for some markets of an event, while the others go on. Each is halted and
+        loses its orders, and closes when its result is final; under rules 9, an independent market
+        closes at once. In an exclusive event, that eliminates outcomes, and two named ones must
+        remain.
 
         - `event`: number of the event
         - `price`: price of YES; 0 in an exclusive event
@@ -1626,7 +1629,8 @@ class CommandEncoders(FrameBuffer):
     def event_reopen(self, event: i64) -> None:
         """Write the command EVENT_REOPEN.
 
-        Opens every halted market of an event that has no proposed result. `result` is their number.
+        Opens every halted market of an event whose result is neither proposed nor, since rules 10,
+        signed. `result` is their number.
 
         - `event`: number of the event
         """
@@ -1669,3 +1673,64 @@ class CommandEncoders(FrameBuffer):
         write_i32_le(out, as_i32(market))
         write_i32_le(out, 0)
         out.write(pad_name(name))
+
+    def event_halt(self, event: i64, market: i64) -> None:
+        """Write the command EVENT_HALT.
+
+        Halts the named markets of an event that have not closed, until a command opens them. That
+        includes those that a timer or a circuit breaker would open. An auction loses its orders.
+
+        - `event`: number of the event
+        - `market`: the one market to halt, or 0 for all
+        """
+        out = self._begin(commands.EVENT_HALT_SIZE, commands.EVENT_HALT)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, as_i32(market))
+
+    def results_withdraw(self, event: i64, evidence: bytes, markets: bytes) -> None:
+        """Write the command RESULTS_WITHDRAW.
+
+        Deletes results that are proposed or disputed. Their markets stay halted, or closed if they
+        have closed. If operators send it, resolvers and staff have no more say about a closed one.
+
+        - `event`: number of the event
+        - `evidence`: hash of the reason
+        - `markets`: as in MARKETS_PROPOSE, or none for all that have a result. In an exclusive
+          event, only eliminations may remain
+        """
+        assert len(evidence) == 32
+        assert len(markets) == 160
+        out = self._begin(commands.RESULTS_WITHDRAW_SIZE, commands.RESULTS_WITHDRAW)
+        write_i32_le(out, as_i32(event))
+        write_i32_le(out, 0)
+        out.write(evidence)
+        out.write(markets)
+
+    def vote_end(self, vote: i64, command_id: i64) -> None:
+        """Write the command VOTE_END.
+
+        Withdraws one vote of the sender. With another person's vote, it refuses a result or a note
+        that the sender could confirm, which ends all votes for it. Staff cannot end an operator's
+        vote.
+
+        - `vote`: number of the vote
+        - `command_id`: id of its command, as in the reply VOTES_MISSING
+        """
+        out = self._begin(commands.VOTE_END_SIZE, commands.VOTE_END)
+        write_i64_le(out, vote)
+        write_i64_le(out, command_id)
+
+    def event_step(self, parts: bytes) -> None:
+        """Write the command EVENT_STEP.
+
+        Executes 2 to 4 commands as one vote, such as the results of a match and of its lines: all
+        of them, or none. Each is about another event, except that an independent event may have
+        several MARKETS_PROPOSE for different markets, and an EVENT_HALT.
+
+        - `parts`: for each command, a byte with its type, a byte with a length, and its body
+          without the zeros at its end; then zeros. The types are EVENT_PROPOSE, MARKETS_PROPOSE,
+          RESULTS_WITHDRAW, EVENT_CLOSE, EVENT_CLARIFY, EVENT_REOPEN, EVENT_TIMES and EVENT_HALT
+        """
+        assert len(parts) == 256
+        out = self._begin(commands.EVENT_STEP_SIZE, commands.EVENT_STEP)
+        out.write(parts)

@@ -7,19 +7,20 @@ from __future__ import annotations
 
 from typing import Final
 
-from blake3 import blake3
-from librt.strings import read_i64_be
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import records, since, terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.event_steps import can_be_part
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.domain.vote_ids import id_of
+from quorumbook.node.engine.authority.result_votes import OF_ONE_MARKET, end_votes, is_result
 from quorumbook.node.engine.records.fields import i32_at, number_in
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.protection import (
     Vote,
-    command_bytes,
+    event_topic,
     reopening_topic,
     result_topic,
 )
@@ -88,7 +89,7 @@ def store(
         return Code.TOO_MANY_VOTES
     expiry_ns = state.stamp_ns + records.VOTE_SECONDS * NANOSECONDS_PER_SECOND
     votes.add(Vote(number, kind, body, topic_of_vote(state, kind, frame, offset), expiry_ns))
-    result.value = read_i64_be(blake3(command_bytes(kind, body)).digest(), 0) & 0x7FFFFFFFFFFFFFFF
+    result.value = id_of(kind, body)
     result.filled = missing
     return Code.VOTES_MISSING
 
@@ -117,6 +118,10 @@ def use_up(state: State, kind: i64, body: bytes, code: Code) -> None:
 def topic_of_vote(state: State, kind: i64, frame: bytes, offset: i64) -> i64:
     """Return the topic that is stored with a vote, so that later news can delete the vote."""
     decides = kind == layout.DECIDE or kind == layout.MARKET_VOID
+    if state.rules_version >= since.SIGNATURES_END_BY_MARKET:
+        decides = kind in OF_ONE_MARKET
+        if kind == layout.EVENT_RESOLVE:
+            return result_topic(i32_at(frame, offset + layout.EVENT_RESOLVE_EVENT))
     if decides and state.rules_version >= since.DISPUTES_END_DECISION_VOTES:
         market = state.market(i32_at(frame, offset + layout.COMMAND_BODY))
         return 0 if market is None else result_topic(market.event.number)
@@ -136,17 +141,44 @@ def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
         return number_in(HALT_TOPICS, i32_at(frame, first))
     if kind == layout.AUCTION_CALL or kind == layout.MARKET_TIMES:
         return number_in(HALT_TOPICS, i32_at(frame, first))
-    if kind == layout.EVENT_PROPOSE or kind == layout.MARKETS_PROPOSE:
-        return result_topic(i32_at(frame, first))
-    if kind == layout.EVENT_REOPEN:
-        return reopening_topic(i32_at(frame, first))
-    return 0
+    return event_topic(kind, i32_at(frame, first)) if can_be_part(kind) else 0
 
 
-def forget_reopening(state: State, market: Market) -> None:
-    """Delete the votes to open a market that was just halted, alone or with its event."""
-    state.protection.votes.drop_topic(number_in(HALT_TOPICS, market.number))
-    state.protection.votes.drop_topic(reopening_topic(market.event.number))
+def forget_reopening(state: State, market: Market, by: i64) -> None:
+    """Delete the votes to open a market that a key has just halted, alone or with its event.
+
+    Staff leave those of operators. But these were cast before the halt's cause, so no member of
+    staff may complete one: a single stolen key could then open the market.
+    """
+    votes = state.protection.votes
+    for topic in (number_in(HALT_TOPICS, market.number), reopening_topic(market.event.number)):
+        end_votes(state, votes.of_topic(topic), by)
+        for number in sorted([vote.number for vote in votes.of_topic(topic)]):
+            vote = votes.by_number[number]
+            if not vote.is_overtaken:
+                votes.drop(vote)  # Adding it again marks its page as changed.
+                vote.is_overtaken = True
+                votes.add(vote)
+
+
+def seconders(state: State, key: Key, kind: i64, body: bytes) -> list[Key]:
+    """Return the `other_voters` with whom a member of staff may execute a command."""
+    votes = state.protection.votes
+    overtaken = [vote.key for vote in votes.of_command(kind, body) if vote.is_overtaken]
+    voters = other_voters(state, key, kind, body)
+    return [voter for voter in voters if voter.number not in overtaken]
+
+
+def end_steps(state: State) -> None:
+    """Delete the votes for results and for the other steps of events, at the switch to rules 10.
+
+    They have halted nothing, have no topics, and may each be only a part of a match's step.
+    """
+    votes = state.protection.votes
+    for number in sorted(votes.by_number):
+        vote = votes.by_number[number]
+        if is_result(vote.kind) or can_be_part(vote.kind):
+            votes.drop(vote)
 
 
 def forget_older(state: State, kind: i64, frame: bytes, offset: i64, code: Code) -> Code:
@@ -155,5 +187,5 @@ def forget_older(state: State, kind: i64, frame: bytes, offset: i64, code: Code)
     They were cast before its cause, and a thief could complete them.
     """
     if code is Code.OK:
-        state.protection.votes.drop_topic(topic_of(kind, frame, offset))
+        end_votes(state, state.protection.votes.of_topic(topic_of(kind, frame, offset)), 0)
     return code

@@ -417,6 +417,13 @@ class EventWriter:
         write_pair(out, key, turn)
         out.write(evidence)
 
+    def resolution_withdrawn(self, market: Market, key: i64, evidence: bytes) -> None:
+        """Publish that a result is deleted."""
+        size = layout.RESOLUTION_WITHDRAWN_SIZE
+        out = self._public(size, layout.RESOLUTION_WITHDRAWN, market)
+        write_pair(out, key, 0)
+        out.write(evidence)
+
     def attested(
         self, market: Market, key: i64, turn: i64, price: i64, agreeing: i64, evidence: bytes
     ) -> None:

@@ -30,6 +30,7 @@ from quorumbook.node.domain.terms import (
 )
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.markets.auction_price import find_auction_price
+from quorumbook.node.engine.markets.known_results import is_known
 from quorumbook.node.engine.markets.lifecycle import set_market_state, start_job
 from quorumbook.node.engine.matching.matching import (
     cancels_resting,
@@ -85,7 +86,7 @@ def schedule_auction(state: State, frame: bytes, offset: i64) -> Code:
     begins_at = read_i64_le(frame, offset + layout.AUCTION_CALL_BEGINS_AT)
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
-    if not can_be_called(market):
+    if not can_be_called(market) or is_known(state, market):
         return Code.MARKET_STATE_INVALID
     if not market.is_named:
         return Code.OUTCOME_UNNAMED
@@ -109,7 +110,8 @@ def start_auction_on_timer(state: State, number: i64) -> None:
     """
     market = state.market(number)
     assert market is not None
-    if can_be_called(market):  # Otherwise its event has been decided meanwhile.
+    # Otherwise its event has been decided meanwhile.
+    if can_be_called(market) and not is_known(state, market):
         start_auction(state, market)
 
 

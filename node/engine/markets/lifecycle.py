@@ -10,7 +10,7 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.authority.staff_limits import is_for_operators
@@ -19,6 +19,7 @@ from quorumbook.node.engine.markets import market_terms, resolution_record, trad
 from quorumbook.node.engine.matching.circuit_breaker import begin_anew, is_halted_by_circuit_breaker
 from quorumbook.node.engine.records.background_job import CLOSE_MARKET, REDEEM_MARKET, BackgroundJob
 from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.timer import AUCTION_START
 from quorumbook.node.engine.risk import trading_pauses
 from quorumbook.node.engine.risk.waiting_cancels import (
     cancel_waiting_in,
@@ -59,7 +60,7 @@ def takes_halt_over(state: State, market: Market, by: i64) -> bool:
 
 def name_halter(state: State, market: Market, by: i64) -> None:
     """Store who has halted a market. Older votes to open it end, or a thief could complete them."""
-    forget_reopening(state, market)
+    forget_reopening(state, market, by)
     own = state.staff.markets.get(market.number)
     if own is not None and not is_for_operators(state, own.halted_by):
         state.touch(own.page)
@@ -67,11 +68,52 @@ def name_halter(state: State, market: Market, by: i64) -> None:
 
 
 def suspend(state: State, market: Market, by: i64) -> None:
-    """Halt an open or halted market until it is opened by command, and cancel all its orders."""
+    """Halt a market until it is opened by command, and cancel all its orders."""
     trading_hours.opened(state, market)
     start_job(state, market, CLOSE_MARKET)
     set_market_state(state, market, terms.HALTED)
     name_halter(state, market, by)
+
+
+def keep_halted(state: State, market: Market, by: i64) -> None:
+    """Halt a market in any phase before its close, so that only a command opens it again.
+
+    A placeholder cannot open anyway. A market with a proposal is halted already, and stays with
+    whoever has given it.
+    """
+    if not market.is_alive or not market.is_named:
+        return
+    if resolution_record.proposal_of(market) is not None:
+        return
+    if market.state == terms.AUCTION or market.state == terms.UNCROSSING:
+        suspend(state, market, by)  # Its book may be crossed.
+        return
+    if market.state == terms.OPEN:
+        trading_pauses.cancel_on_pause(state, terms.PAUSE_MARKET, market.number)
+    trading_hours.opened(state, market)
+    has_timer = state.timers.get(AUCTION_START, market.number) is not None
+    if market.state != terms.HALTED or has_timer or is_halted_by_circuit_breaker(state, market):
+        set_market_state(state, market, terms.HALTED)
+    name_halter(state, market, by)
+
+
+def stop_for_result(state: State, market: Market, by: i64) -> None:
+    """End trading in a market that gets a result. Since rules 10, it closes when that is final."""
+    if not market.is_alive:
+        return
+    if state.rules_version < since.RESULTS_CAN_BE_WITHDRAWN:
+        close_now(state, market)
+    elif market.is_named:
+        suspend(state, market, by)
+
+
+def close_for_payout(state: State, market: Market) -> None:
+    """Close a market whose result has waited. It has lost its orders, so that needs no job."""
+    if market.is_alive and market.order_count > 0:
+        close_now(state, market)
+    elif market.is_alive:
+        trading_hours.closed(state, market)
+        set_market_state(state, market, terms.CLOSED)
 
 
 def close_market(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:

@@ -6,13 +6,14 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.markets import trading_hours
 from quorumbook.node.engine.markets.auction import can_be_called, end_auction, wait_to_open
+from quorumbook.node.engine.markets.known_results import is_known, known_in
 from quorumbook.node.engine.markets.lifecycle import set_market_state
 from quorumbook.node.engine.records.fields import i32_at
-from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
@@ -51,7 +52,7 @@ def open_now(state: State, market: Market) -> Code:
         if code is Code.OK:
             trading_hours.opened(state, market)
         return code
-    if not can_be_called(market):
+    if not can_be_called(market) or is_known(state, market):
         return Code.MARKET_STATE_INVALID
     if not market.is_named:
         return Code.OUTCOME_UNNAMED
@@ -62,13 +63,29 @@ def open_now(state: State, market: Market) -> Code:
 
 
 def is_losing_orders(state: State, market: Market) -> bool:
-    """Return whether a job may still cancel all orders of a market that has got a note."""
+    """Return whether a job may still cancel all orders of a market that got a note or a result."""
     has_notes = market.event.number in state.staff.notes_by_event
-    return has_notes and market.state == terms.HALTED and market.jobs != 0
+    may_be_swept = has_notes or state.rules_version >= since.RESULTS_CAN_BE_WITHDRAWN
+    return may_be_swept and market.state == terms.HALTED and market.jobs != 0
 
 
 def can_reopen(state: State, market: Market) -> bool:
     """Return whether a market is halted, and may trade again."""
+    return is_halted_in_time(state, market) and not is_known(state, market)
+
+
+def reopened_markets(state: State, event: Event) -> list[Market]:
+    """Return the markets of an event that `can_reopen`."""
+    known = known_in(state, event)
+    return [
+        market
+        for market in event.markets
+        if is_halted_in_time(state, market) and market.number not in known
+    ]
+
+
+def is_halted_in_time(state: State, market: Market) -> bool:
+    """Return whether a market is halted before its close, and has no result of its own."""
     is_over = market.times is not None and market.times.are_over(state.stamp_ns)
     return market.state == terms.HALTED and can_be_called(market) and not is_over
 
@@ -79,7 +96,7 @@ def check_reopening(state: State, frame: bytes, offset: i64) -> Code:
     event = state.event(number)
     if event is None:
         return state.no_event(number, Code.EVENT_SETTLED)
-    halted = [market for market in event.markets if can_reopen(state, market)]
+    halted = reopened_markets(state, event)
     if len(halted) == 0:
         return Code.MARKET_STATE_INVALID
     is_sweeping = any(is_losing_orders(state, market) for market in halted)
@@ -90,7 +107,6 @@ def reopen_event(state: State, frame: bytes, offset: i64, result: CommandResult)
     """Open the halted markets of an event; `result` is how many they are."""
     event = state.event(i32_at(frame, offset + layout.EVENT_REOPEN_EVENT))
     assert event is not None
-    for market in event.markets:
-        if can_reopen(state, market):
-            set_market_state(state, market, terms.OPEN)
-            result.value += 1
+    for market in reopened_markets(state, event):
+        set_market_state(state, market, terms.OPEN)
+        result.value += 1

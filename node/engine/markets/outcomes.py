@@ -6,11 +6,12 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.markets import trading_hours
+from quorumbook.node.engine.markets.known_results import is_known
 from quorumbook.node.engine.markets.lifecycle import check_pending, set_market_state, settle_now
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
@@ -27,7 +28,10 @@ def check_naming(state: State, frame: bytes, offset: i64) -> Code:
         return Code.NAME_INVALID
     if market.state != terms.CREATED:
         return Code.MARKET_STATE_INVALID
-    return Code.OUTCOME_NAMED if market.is_named else Code.OK
+    if market.is_named:
+        return Code.OUTCOME_NAMED
+    has_result = state.rules_version >= since.SIGNED_RESULTS_HALT and market.resolution is not None
+    return Code.RESOLUTION_PENDING if has_result or is_known(state, market) else Code.OK
 
 
 def placeholder_of(state: State, frame: bytes, offset: i64) -> Market:

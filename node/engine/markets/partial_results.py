@@ -1,7 +1,7 @@
 """Gives some markets of an event their result, while the others go on trading.
 
-In an exclusive event, that eliminates outcomes. A closed market never opens again, so an eliminated
-outcome is only halted until its result is final. A wrong elimination can then be withdrawn.
+In an exclusive event, that eliminates outcomes. A closed market never opens again, so such a market
+is only halted until its result is final. A wrong elimination can then be withdrawn.
 """
 
 from __future__ import annotations
@@ -9,15 +9,18 @@ from __future__ import annotations
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.event_results import LISTED_SIZE, WITHDRAWN_SIZE, listed_markets
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.authority import staff_limits
+from quorumbook.node.engine.authority.result_votes import markets_among
 from quorumbook.node.engine.markets import opening, resolution_record
-from quorumbook.node.engine.markets.lifecycle import close_now, suspend
-from quorumbook.node.engine.markets.whole_event import Deciders, proposal_of, propose_together
+from quorumbook.node.engine.markets.lifecycle import stop_for_result, suspend
+from quorumbook.node.engine.markets.resolution_record import proposal_of
+from quorumbook.node.engine.markets.whole_event import Deciders, propose_together
+from quorumbook.node.engine.markets.withdrawn_results import delete_proposal
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
@@ -34,17 +37,6 @@ def withdrawn_numbers(frame: bytes, offset: i64) -> list[int]:
     """Return the outcomes whose elimination a MARKETS_PROPOSE withdraws."""
     start = offset + layout.MARKETS_PROPOSE_WITHDRAWN
     return listed_markets(frame[start : start + WITHDRAWN_SIZE])
-
-
-def markets_among(state: State, event: Event, numbers: list[int]) -> list[Market]:
-    """Return the unsettled markets of an event with these numbers, as far as the numbers rise."""
-    found: list[Market] = []
-    for number in numbers:
-        market = state.market(number)
-        is_next = len(found) == 0 or found[-1].number < number
-        if market is not None and market.event is event and not market.is_settled and is_next:
-            found.append(market)
-    return found
 
 
 def check_results(state: State, frame: bytes, offset: i64) -> Code:
@@ -123,18 +115,24 @@ def propose_results(state: State, deciders: Deciders, frame: bytes, offset: i64)
     for market in proposed:
         if event.is_exclusive and (market.state == terms.OPEN or market.state == terms.HALTED):
             suspend(state, market, deciders.key)
-        elif market.is_alive:
-            close_now(state, market)
+        else:
+            stop_for_result(state, market, deciders.key)
         propose_together(state, deciders, [(market, price)], evidence)
+        if event.is_exclusive and state.rules_version >= since.VOIDS_LEAVE_OUT_LOSERS:
+            resolution = resolution_record.resolution_of(state, market)
+            resolution.is_elimination = len(resolution.attestations) == 0
 
 
 def withdraw(state: State, market: Market, key: i64, evidence: bytes) -> None:
     """Delete the elimination of an outcome, and let it trade again if it can."""
     resolution = market.resolution
     assert resolution is not None
-    if resolution.stage == terms.PROPOSED:  # Followers know a dispute as the end of a proposal.
-        resolution_record.set_disputed(state, market, key, evidence)
-    resolution_record.delete_resolution(state, market)
-    note_new_fallbacks(state, market)
+    if state.rules_version >= since.RESULTS_CAN_BE_WITHDRAWN:
+        delete_proposal(state, market, key, evidence, False)
+    else:
+        if resolution.stage == terms.PROPOSED:  # Followers know a dispute as a proposal's end.
+            resolution_record.set_disputed(state, market, key, evidence)
+        resolution_record.delete_resolution(state, market)
+        note_new_fallbacks(state, market)
     if opening.can_reopen(state, market):
         opening.open_now(state, market)

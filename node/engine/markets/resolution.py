@@ -1,4 +1,4 @@
-"""Resolves closed markets: proposed, open to challenge, disputed and decided, final.
+"""Resolves markets: proposed, open to challenge, disputed and decided, final.
 
 Nothing is paid before a resolution is final. In an exclusive event a price of 1 USDC names the
 winner: when it is final, all markets of the event are settled. The signatures of attestations are
@@ -21,24 +21,27 @@ from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import PRICE_SCALE
-from quorumbook.node.engine.authority import staff_limits
+from quorumbook.node.engine.authority import result_votes, staff_limits
 from quorumbook.node.engine.markets import market_terms, resolution_record
+from quorumbook.node.engine.markets.known_results import has_proposed_winner
 from quorumbook.node.engine.markets.lifecycle import (
     check_pending,
     check_settlement,
+    close_for_payout,
     close_now,
     has_trading_rival,
     settle_now,
+    stop_for_result,
 )
-from quorumbook.node.engine.markets.outcomes import check_winner, settle_event
-from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.markets.outcomes import check_winner, is_contested, settle_event
+from quorumbook.node.engine.records.market import Event, Market
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.timer import FINALITY
 from quorumbook.node.engine.risk.kill_switch import stops_for_venue
 from quorumbook.node.engine.state.state import State
 
 
-def propose(state: State, frame: bytes, offset: i64) -> Code:
+def propose(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     """Propose a price, or amend the proposal; it is final when the challenge window has passed."""
     word = read_i64_le(frame, offset + layout.PROPOSE_MARKET)
     price = (word >> 32) & 0xFFFFFFFF
@@ -47,10 +50,12 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
     market = state.market(number)
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
-    code = check_proposal(market, price)
+    code = (
+        check_price(market, price) if awaits_close(state, market) else check_proposal(market, price)
+    )
     if code is not Code.OK:
         return code
-    resolution = market.resolution
+    resolution = resolution_record.proposal_of(market)
     if resolution is not None and resolution.round > 0:
         return Code.RESOLUTION_DISPUTED  # A proposal does not overrule a decision.
     if resolution is not None and resolution.is_over(state.window_time_ns()):
@@ -59,13 +64,36 @@ def propose(state: State, frame: bytes, offset: i64) -> Code:
     resolution_record.begin_window(state, market, price, frame[start : start + EVIDENCE_SIZE])
     if state.rules_version >= since.WINNER_OVERRULES_RIVALS and names_winner(market, price):
         resolution_record.overrule_rivals(state, market)
+    stop_rivals(state, market, key.number)
     return Code.OK
+
+
+def awaits_close(state: State, market: Market) -> bool:
+    """Return whether a market is halted by a result, which closes it when it is final."""
+    if state.rules_version < since.RESULTS_CAN_BE_WITHDRAWN or market.state != terms.HALTED:
+        return False
+    return market.resolution is not None or has_proposed_winner(market.event)
+
+
+def stop_rivals(state: State, market: Market, by: i64) -> None:
+    """Halt the other outcomes of an exclusive event, if this one is proposed to get anything."""
+    resolution = resolution_record.proposal_of(market)
+    if state.rules_version < since.SIGNED_RESULTS_HALT or resolution is None:
+        return
+    if resolution.price > 0:
+        for rival in market.pool():
+            stop_for_result(state, rival, by)
 
 
 def check_proposal(market: Market, price: i64) -> Code:
     """Check that a market may resolve to a price, as far as is known now."""
     if market.state != terms.CLOSED:
         return Code.MARKET_STATE_INVALID
+    return check_price(market, price)
+
+
+def check_price(market: Market, price: i64) -> Code:
+    """Check that a market can pay a price, beside the outcomes that are settled."""
     if price > PRICE_SCALE:
         return Code.RESOLUTION_PRICE_OUT_OF_RANGE
     if market.event.is_exclusive and market.event.price_sum + price > PRICE_SCALE:
@@ -120,6 +148,10 @@ def dispute(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     if holds:
         resolution_record.hold(state, market, key.number)
     resolution_record.set_disputed(state, market, key.number, frame[start : start + EVIDENCE_SIZE])
+    if state.rules_version >= since.SIGNATURES_END_BY_MARKET:
+        # They were cast before this dispute, and completing one would decide it.
+        older = result_votes.signatures_about(state, {market.number: result_votes.TAKEN_BACK})
+        result_votes.end_votes(state, older, key.number)
     return Code.OK
 
 
@@ -132,7 +164,7 @@ def decide(state: State, key: Key, frame: bytes, offset: i64) -> Code:
     market = state.market(number)
     if market is None:
         return state.no_market(number, Code.MARKET_STATE_INVALID)
-    code = check_final(market, price)
+    code = check_decision(state, market, price)
     if code is not Code.OK:
         return code
     resolution = market.resolution
@@ -142,7 +174,25 @@ def decide(state: State, key: Key, frame: bytes, offset: i64) -> Code:
         resolution_record.hold(state, market, key.number)
     staff_limits.name_deciders(state, market, 0, 0)
     settle_dispute(state, market, price, frame[start : start + EVIDENCE_SIZE])
+    stop_rivals(state, market, key.number)
     return Code.OK
+
+
+def is_closed_by_result(state: State, market: Market) -> bool:
+    """Return whether a market with a result, or a rival of it, closes only when that is final."""
+    if awaits_close(state, market):
+        return True
+    is_possible = state.rules_version >= since.RESULTS_CAN_BE_WITHDRAWN
+    return is_possible and has_proposed_winner(market.event) and has_trading_rival(market)
+
+
+def check_decision(state: State, market: Market, price: i64) -> Code:
+    """Check that a market can be settled at a price, once the halted markets of its pool close."""
+    if market.is_settled or not is_closed_by_result(state, market):
+        return check_final(market, price)
+    if names_winner(market, price) and is_contested(market.event, market):
+        return Code.RESOLUTION_PENDING
+    return check_price(market, price)
 
 
 def settle_dispute(state: State, market: Market, price: i64, evidence: bytes) -> None:
@@ -155,7 +205,8 @@ def settle_dispute(state: State, market: Market, price: i64, evidence: bytes) ->
     assert resolution is not None
     if state.rules_version >= since.NEW_RESULT_RESTARTS_WINDOW and price != resolution.price:
         resolution_record.restart_window(state, market)
-    if resolution.may_be_decided(state.window_time_ns()):
+    # Markets that have not closed are left to the timer, which is then due at once.
+    if resolution.may_be_decided(state.window_time_ns()) and not is_closed_by_result(state, market):
         make_final(state, market, price)
     else:
         resolution_record.set_proposal(state, market, price, evidence)
@@ -200,6 +251,8 @@ def attest(state: State, frame: bytes, offset: i64) -> Code:
         settle_dispute(state, market, price, evidence)
     elif agreeing >= quorum and turn == 0:  # A decision can only be disputed again.
         propose_once(state, market, price, evidence)
+    if agreeing >= quorum:
+        stop_rivals(state, market, key.number)
     return Code.OK
 
 
@@ -211,6 +264,8 @@ def check_attestation(state: State, market: Market, key: i64, turn: i64) -> Code
     """
     if resolution_record.is_held(market):
         return Code.RESOLUTION_DISPUTED
+    if is_signed(state, market):
+        return Code.RESOLUTION_PENDING
     resolution = market.resolution
     if resolution is None:
         return Code.OK if turn == 0 else Code.ROUND_INVALID
@@ -221,6 +276,17 @@ def check_attestation(state: State, market: Market, key: i64, turn: i64) -> Code
     if len(resolution.attestations) >= MOST_ATTESTATIONS:
         return Code.TOO_MANY_ATTESTATIONS
     return Code.RESOLUTION_PENDING if resolution.is_over(state.window_time_ns()) else Code.OK
+
+
+def is_signed(state: State, market: Market) -> bool:
+    """Return whether an operator's vote for a result in a market's pool waits.
+
+    Resolvers wait for it. Their result would have to end the vote, and nobody would notice.
+    """
+    if state.rules_version < since.SIGNATURES_END_BY_MARKET:
+        return False
+    pool: dict[int, int] = {outcome.number: result_votes.TAKEN_BACK for outcome in market.pool()}
+    return len(result_votes.signatures_about(state, pool)) > 0
 
 
 def propose_once(state: State, market: Market, price: i64, evidence: bytes) -> None:
@@ -251,15 +317,33 @@ def final_on_time(state: State, number: i64) -> None:
     if not staff_limits.admit_payout(state, market):
         resolution_record.set_disputed(state, market, 0, resolution.evidence)
         return
-    if market.is_alive:  # An eliminated outcome was only halted so far.
-        close_now(state, market)
+    is_valid = is_elimination(state, market) or is_agreed(market, resolution.price)
+    if state.rules_version < since.RESULTS_CAN_BE_WITHDRAWN:
+        if market.is_alive:  # An eliminated outcome was only halted so far.
+            close_now(state, market)
+    elif is_valid:  # Otherwise it is disputed, and can still be withdrawn.
+        for halted in market.pool() if is_decided_by_people(market.event) else [market]:
+            close_for_payout(state, halted)
     code = check_final(market, resolution.price)
-    if code is Code.OK and (is_elimination(state, market) or is_agreed(market, resolution.price)):
+    if code is Code.OK and is_valid:
         make_final(state, market, resolution.price)
     elif code is Code.MARKET_SWEEPING:
         state.timers.set(FINALITY, number, state.stamp_ns + 1)
     else:
         resolution_record.set_disputed(state, market, 0, resolution.evidence)
+
+
+def is_decided_by_people(event: Event) -> bool:
+    """Return whether proposals that no resolver has attested divide all of an exclusive event.
+
+    Resolvers end no market before its time, so the venue disputes their winner until all close.
+    """
+    total = event.price_sum
+    for market in event.markets if event.is_exclusive else []:
+        resolution = market.resolution
+        if resolution is not None and len(resolution.attestations) == 0:
+            total += resolution.price
+    return event.is_exclusive and total == PRICE_SCALE
 
 
 def is_elimination(state: State, market: Market) -> bool:
@@ -268,6 +352,8 @@ def is_elimination(state: State, market: Market) -> bool:
     assert resolution is not None
     if state.rules_version < since.ELIMINATIONS or resolution.price != 0:
         return False
+    if state.rules_version >= since.RESULTS_CAN_BE_WITHDRAWN and has_proposed_winner(market.event):
+        return False  # Its rivals are halted by the same result, which counts only as a whole.
     return market.event.is_exclusive and has_trading_rival(market)
 
 

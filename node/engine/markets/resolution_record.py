@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from mypy_extensions import i64
 
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
+from quorumbook.node.engine.authority.result_votes import end_votes
 from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.records.market import Market
 from quorumbook.node.engine.records.protection import result_topic
@@ -25,6 +26,12 @@ def resolution_of(state: State, market: Market) -> Resolution:
         market.resolution = resolution
     state.touch(resolution.page)
     return resolution
+
+
+def proposal_of(market: Market) -> Resolution | None:
+    """Return a market's resolution if a price is proposed or disputed."""
+    resolution = market.resolution
+    return None if resolution is None or resolution.stage == terms.ATTESTING else resolution
 
 
 def delete_resolution(state: State, market: Market) -> None:
@@ -95,6 +102,7 @@ def set_proposal(state: State, market: Market, price: i64, evidence: bytes) -> N
         note_new_fallbacks(state, market)
     resolution.stage = terms.PROPOSED
     resolution.price = price
+    resolution.is_elimination = resolution.is_elimination and price == 0
     resolution.evidence = evidence
     ends_at = state.window_end_ns(resolution)
     state.timers.set(FINALITY, market.number, ends_at)
@@ -114,12 +122,11 @@ def announce_new_end(state: State, market: Market) -> None:
 def set_disputed(state: State, market: Market, key: i64, evidence: bytes) -> None:
     """Dispute the proposal; key 0 stands for the venue. A new round of attestations begins.
 
-    The end of the window is kept, because no decision is final before it. Votes for the event's
-    result end: they were cast before this dispute, and completing one would decide it. The
-    venue's own dispute brings no new evidence, so it leaves them.
+    The end of the window is kept, because no decision is final before it. Before rules 10, a
+    key's dispute ends all votes for results in the event. Since then, the caller ends some.
     """
-    if key != 0:
-        state.protection.votes.drop_topic(result_topic(market.event.number))
+    if key != 0 and state.rules_version < since.SIGNATURES_END_BY_MARKET:
+        end_votes(state, state.protection.votes.of_topic(result_topic(market.event.number)), key)
     resolution = resolution_of(state, market)
     resolution.stage = terms.DISPUTED
     resolution.round += 1
@@ -146,4 +153,6 @@ def count_agreeing(state: State, market: Market, price: i64, evidence: bytes) ->
 
 def note_attestation(state: State, market: Market, key: i64, price: i64, evidence: bytes) -> None:
     """Store the attestation of a resolver that has not attested in this round."""
-    resolution_of(state, market).attestations.append(Attestation(key, price, evidence))
+    resolution = resolution_of(state, market)
+    resolution.attestations.append(Attestation(key, price, evidence))
+    resolution.is_elimination = False  # The record has that mark where the attestation now is.

@@ -10,18 +10,20 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.event_results import WINNERS_SIZE, void_prices, winner_places
+from quorumbook.node.domain.event_results import WINNERS_SIZE, winner_places
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
-from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.authority import staff_limits
+from quorumbook.node.engine.authority.result_votes import proposed_prices, unsettled_markets
 from quorumbook.node.engine.markets import resolution_record, trading_hours
-from quorumbook.node.engine.markets.lifecycle import close_now
+from quorumbook.node.engine.markets.known_results import has_proposed_winner
+from quorumbook.node.engine.markets.lifecycle import close_now, stop_for_result
 from quorumbook.node.engine.markets.market_terms import challenge_seconds
+from quorumbook.node.engine.markets.resolution_record import proposal_of
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Event, Market
-from quorumbook.node.engine.records.resolution import Resolution
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
@@ -34,11 +36,6 @@ class Deciders:
         self.key: i64 = key
         self.second_key: i64 = second_key
         self.are_staff: bool = second_key != 0
-
-
-def unsettled_markets(event: Event) -> list[Market]:
-    """Return the markets of an event that have no final price, the lowest number first."""
-    return [market for market in event.markets if not market.is_settled]
 
 
 def check_close(state: State, frame: bytes, offset: i64) -> Code:
@@ -115,16 +112,23 @@ def check_proposal(state: State, frame: bytes, offset: i64) -> Code:
     for market in markets:
         if market.resolution is not None and market.resolution.is_over(state.window_time_ns()):
             return Code.RESOLUTION_PENDING
-    return check_results(event, markets, frame, offset)
+    return check_results(state, event, markets, frame, offset)
 
 
-def check_results(event: Event, markets: list[Market], frame: bytes, offset: i64) -> Code:
+def check_results(
+    state: State, event: Event, markets: list[Market], frame: bytes, offset: i64
+) -> Code:
     """Check that the event can pay the results of an EVENT_PROPOSE."""
     winners = winners_in(frame, offset)
     voids = i32_at(frame, offset + layout.EVENT_PROPOSE_VOIDS)
     if voids == 1 and len(winners) == 0:
         return Code.OK if any(market.is_named for market in markets) else Code.OUTCOME_UNNAMED
-    if voids != 0 or (len(winners) > 0 and winners[-1] >= len(markets)):
+    if len(winners) > 0 and winners[-1] >= len(markets):
+        return Code.WINNER_INVALID
+    if voids == 1 and event.is_exclusive and state.rules_version >= since.VOIDS_LEAVE_OUT_LOSERS:
+        is_paid = any(price > 0 for price in proposed_prices(event, markets, frame, offset))
+        return Code.OK if is_paid else Code.WINNER_INVALID
+    if voids != 0:
         return Code.WINNER_INVALID
     if not event.is_exclusive:
         return Code.OK
@@ -142,23 +146,20 @@ def winners_in(frame: bytes, offset: i64) -> list[int]:
 
 
 def propose_event(state: State, deciders: Deciders, frame: bytes, offset: i64) -> None:
-    """Close an event and propose all its results, whatever is proposed or disputed so far."""
+    """Stop an event and propose all its results, whatever is proposed or disputed so far."""
     event = state.event(i32_at(frame, offset + layout.EVENT_PROPOSE_EVENT))
     assert event is not None
     if deciders.are_staff and event.is_exclusive:
         staff_limits.begin_result(state, event.markets[0])
+    if state.rules_version >= since.VOIDS_LEAVE_OUT_LOSERS:
+        mark_eliminations(state, event)
     for market in alive_markets(state, frame, offset):
-        close_now(state, market)
+        stop_for_result(state, market, deciders.key)
     markets = unsettled_markets(event)
     start = offset + layout.EVENT_PROPOSE_EVIDENCE
     evidence = frame[start : start + EVIDENCE_SIZE]
     voids = i32_at(frame, offset + layout.EVENT_PROPOSE_VOIDS) == 1
-    prices = [0] * len(markets)
-    for place in winners_in(frame, offset):
-        prices[place] = PRICE_SCALE
-    if voids:
-        are_named = [market.is_named for market in markets]
-        prices = void_prices(event.is_exclusive, event.price_sum, are_named)
+    prices = proposed_prices(event, markets, frame, offset)
     results: list[tuple[Market, int]] = []
     for place, market in enumerate(markets):
         if not event.is_exclusive:
@@ -170,10 +171,15 @@ def propose_event(state: State, deciders: Deciders, frame: bytes, offset: i64) -
         propose_together(state, deciders, results, evidence)
 
 
-def proposal_of(market: Market) -> Resolution | None:
-    """Return a market's resolution if a price is proposed or disputed."""
-    resolution = market.resolution
-    return None if resolution is None or resolution.stage == terms.ATTESTING else resolution
+def mark_eliminations(state: State, event: Event) -> None:
+    """Mark the eliminations of rules 9, which a winner would make look like any other 0."""
+    if not event.is_exclusive or has_proposed_winner(event):
+        return
+    for market in event.markets:
+        proposal = proposal_of(market)
+        if proposal is not None and market.state == terms.HALTED:
+            state.touch(proposal.page)
+            proposal.is_elimination = True
 
 
 def propose_together(

@@ -7,8 +7,9 @@ from typing import Final
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 
-from quorumbook.node.domain import records
-from quorumbook.node.engine.records.fields import number_in, write_pair
+from quorumbook.node.domain import commands, records
+from quorumbook.node.domain.event_steps import parts_of
+from quorumbook.node.engine.records.fields import i32_at, number_in, write_pair
 from quorumbook.node.engine.records.pages import Page, Pages, PageTable, Record
 
 RESULT_TOPICS: Final = 17
@@ -26,11 +27,24 @@ class Vote(Record):
         self.body: bytes = body
         self.topic: i64 = topic
         self.expiry_ns: i64 = expiry_ns
+        # Whether staff have halted what it would open, so that only operators complete it.
+        self.is_overtaken: bool = False
 
     @property
     def key(self) -> i64:
         """Return the number of the voter's key."""
         return self.number // records.VOTES_PER_KEY
+
+    def topics(self) -> list[int]:
+        """Return its topic. An EVENT_STEP has those of its parts instead, each once."""
+        if self.kind != commands.EVENT_STEP:
+            return [] if self.topic == 0 else [self.topic]
+        topics: list[int] = []
+        for kind, body in parts_of(self.kind, self.body):
+            topic = event_topic(kind, i32_at(body, 0))
+            if topic != 0 and topic not in topics:
+                topics.append(topic)
+        return topics
 
     @property
     def is_long(self) -> bool:
@@ -49,7 +63,7 @@ class Vote(Record):
         write_pair(out, self.key, self.kind)
         write_i64_le(out, self.expiry_ns)
         write_i64_le(out, self.topic)
-        write_pair(out, len(self.body), 0)
+        write_pair(out, len(self.body), 1 if self.is_overtaken else 0)
         out.write((self.body + bytes(room))[:room])
 
 
@@ -61,6 +75,15 @@ def result_topic(event: i64) -> i64:
 def reopening_topic(event: i64) -> i64:
     """Return the topic of the votes to open all halted markets of an event."""
     return number_in(REOPENING_TOPICS, event)
+
+
+def event_topic(kind: i64, event: i64) -> i64:
+    """Return the topic of a command that begins with an event, or 0."""
+    if kind == commands.EVENT_PROPOSE or kind == commands.MARKETS_PROPOSE:
+        return result_topic(event)
+    if kind == commands.RESULTS_WITHDRAW or kind == commands.EVENT_HALT:
+        return result_topic(event)
+    return reopening_topic(event) if kind == commands.EVENT_REOPEN else 0
 
 
 def command_bytes(kind: i64, body: bytes) -> bytes:
@@ -89,8 +112,8 @@ class Votes:
         self.table_of(vote).put(vote.number, vote)
         self.by_number[vote.number] = vote
         self.by_command.setdefault(command_bytes(vote.kind, vote.body), []).append(vote)
-        if vote.topic != 0:
-            self.by_topic.setdefault(vote.topic, []).append(vote)
+        for topic in vote.topics():
+            self.by_topic.setdefault(topic, []).append(vote)
 
     def drop(self, vote: Vote) -> None:
         """Delete a vote."""
@@ -100,19 +123,18 @@ class Votes:
         self.by_command[command].remove(vote)
         if len(self.by_command[command]) == 0:
             del self.by_command[command]
-        if vote.topic != 0:
-            self.by_topic[vote.topic].remove(vote)
-            if len(self.by_topic[vote.topic]) == 0:
-                del self.by_topic[vote.topic]
+        for topic in vote.topics():
+            self.by_topic[topic].remove(vote)
+            if len(self.by_topic[topic]) == 0:
+                del self.by_topic[topic]
 
     def of_command(self, kind: i64, body: bytes) -> list[Vote]:
         """Return the votes for a command, as a list of the caller's own."""
         return list(self.by_command.get(command_bytes(kind, body), []))
 
-    def drop_topic(self, topic: i64) -> None:
-        """Delete the votes to lift a restriction, or for an event's result."""
-        while topic in self.by_topic:
-            self.drop(self.by_topic[topic][0])
+    def of_topic(self, topic: i64) -> list[Vote]:
+        """Return the votes to lift a restriction, or for an event's result, as a new list."""
+        return list(self.by_topic.get(topic, []))
 
     def drop_key(self, key: i64) -> i64:
         """Delete the votes of a key; return how many there were."""

@@ -1,4 +1,4 @@
-"""A pending resolution: the proposed result of a closed market, and who has attested what."""
+"""A pending resolution: the proposed result of a market, and who has attested what."""
 
 from __future__ import annotations
 
@@ -46,6 +46,8 @@ class Resolution(Record):
         self.attestations: list[Attestation] = []
         # The operator's or stopper's key that has taken the decision from resolvers; 0 for none.
         self.held_by: i64 = 0
+        # Whether people have proposed 0 while the rivals went on. A later winner leaves that so.
+        self.is_elimination: bool = False
         self.page: Page | None = None
 
     def encode(self, out: BytesWriter) -> None:
@@ -56,9 +58,11 @@ class Resolution(Record):
         out.write(self.evidence)
         write_i64_le(out, len(self.attestations))
         slots = self.attestations
-        if self.held_by != 0:
+        if self.held_by != 0 or self.is_elimination:
             # It has no attestations. Released clients read no slot beyond the count.
-            slots = [Attestation(self.held_by, 0, bytes(EVIDENCE_SIZE))]
+            slots = [
+                Attestation(self.held_by, 1 if self.is_elimination else 0, bytes(EVIDENCE_SIZE))
+            ]
         for attestation in slots:
             attestation.encode(out)
         out.write(bytes((MOST_ATTESTATIONS - len(slots)) * ATTESTATION_SIZE))
@@ -73,7 +77,16 @@ class Resolution(Record):
         copy.evidence = self.evidence
         copy.attestations = self.attestations
         copy.held_by = self.held_by
+        copy.is_elimination = self.is_elimination
         return copy
+
+    def clear_proposal(self) -> None:
+        """Forget the proposal, but neither the round nor who holds the decision."""
+        self.stage = ATTESTING
+        self.price = 0
+        self.final_at = 0
+        self.evidence = bytes(EVIDENCE_SIZE)
+        self.is_elimination = False
 
     def has_attestation_of(self, key: i64) -> bool:
         """Return whether a key has attested anything in this round."""

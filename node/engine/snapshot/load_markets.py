@@ -110,6 +110,7 @@ def load_resolution(state: State, value: bytes, offset: i64) -> None:
         raise SnapshotError("a resolution has more attestations than there is room for")
     if count == 0:
         resolution.held_by = i32_at(value, offset + records.RESOLUTION_ATTESTATIONS)
+        resolution.is_elimination = i32_at(value, offset + records.RESOLUTION_ATTESTATIONS + 4) == 1
     while len(resolution.attestations) < count:
         place: i64 = len(resolution.attestations)
         start = offset + records.RESOLUTION_ATTESTATIONS + place * records.ATTESTATION_SIZE

@@ -649,15 +649,15 @@ def load_protection(state: State, kind: i64, value: bytes, offset: i64) -> None:
     start = offset + records.VOTE_BODY
     room: i64 = records.VOTE_BODY_MOST if kind == records.VOTE else records.LONG_VOTE_BODY_MOST
     length = min(i32_at(value, offset + records.VOTE_LENGTH), room)
-    protection.votes.add(
-        Vote(
-            read_i64_le(value, offset + records.VOTE_NUMBER),
-            i32_at(value, offset + records.VOTE_COMMAND) & 0xFF,
-            value[start : start + length],
-            read_i64_le(value, offset + records.VOTE_TOPIC),
-            read_i64_le(value, offset + records.VOTE_EXPIRY),
-        )
+    vote = Vote(
+        read_i64_le(value, offset + records.VOTE_NUMBER),
+        i32_at(value, offset + records.VOTE_COMMAND) & 0xFF,
+        value[start : start + length],
+        read_i64_le(value, offset + records.VOTE_TOPIC),
+        read_i64_le(value, offset + records.VOTE_EXPIRY),
     )
+    vote.is_overtaken = i32_at(value, offset + records.VOTE_OVERTAKEN) == 1
+    protection.votes.add(vote)
 
 
 def load_withdrawal_record(state: State, kind: i64, value: bytes, offset: i64) -> None:

@@ -8,7 +8,7 @@ from typing import Final
 
 from librt.strings import BytesWriter
 
-from quorumbook.node.domain import commands, records
+from quorumbook.node.domain import records
 from quorumbook.node.engine.markets import staff_powers
 from quorumbook.node.engine.queries import record_bytes
 from quorumbook.node.engine.state.state import State
@@ -94,13 +94,11 @@ def _votes(state: State, cursor: int) -> _Numbered:
     for number, vote in sorted(state.protection.votes.by_number.items()):
         if number <= cursor or vote.expiry_ns <= state.stamp_ns:
             continue
-        if staff_powers.may_take_two(vote.kind):
-            frame = bytes(commands.COMMAND_BODY) + vote.body
-            event = staff_powers.event_of(state, vote.kind, frame, 0)
-            if event is not None and event.is_of_staff:
-                out = BytesWriter()
-                vote.encode_with(out, records.LONG_VOTE_BODY_MOST)
-                yield number, out.getvalue()
+        is_for_two = staff_powers.may_take_two(vote.kind)
+        if is_for_two and staff_powers.is_in_own_events(state, vote.kind, vote.body):
+            out = BytesWriter()
+            vote.encode_with(out, records.LONG_VOTE_BODY_MOST)
+            yield number, out.getvalue()
 
 
 def _acts(state: State, newest: int, cursor: int) -> _Numbered:

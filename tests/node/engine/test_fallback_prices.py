@@ -75,10 +75,10 @@ class Exchange(BoundVenue):
         return divide(10_000, [prices.get(market.number, NO_FALLBACK) for market in markets])
 
 
-def established(*prices: int, untraded: int = 0) -> Exchange:
+def established(*prices: int, untraded: int = 0, rules: int = NEWEST_RULES) -> Exchange:
     """Return an exchange whose markets have traded at these prices in an earlier period."""
     markets = len(prices) + untraded
-    exchange = Exchange(markets, EXCLUSIVE if markets > 1 else INDEPENDENT)
+    exchange = Exchange(markets, EXCLUSIVE if markets > 1 else INDEPENDENT, rules=rules)
     for market, price in enumerate(prices, 1):
         exchange.trade(HONEST, price, market=market)
     exchange.wait()
@@ -238,7 +238,8 @@ def test_dispute_brings_back_the_favourite_after_later_periods() -> None:
 def test_two_wallets_stay_within_the_bound_during_a_proposal_that_is_disputed(
     attack: list[Any], proposed: int
 ) -> None:
-    exchange = established(6_000, 3_900, 100, untraded=1)
+    # Since rules 10, only a proposal of 0 leaves the rivals trading.
+    exchange = established(6_000, 3_900, 100, untraded=1, rules=9 if proposed else NEWEST_RULES)
     start = exchange.paid()
     exchange.apply_commands([c.MarketClose(1), life.Propose(1, proposed)])
     for market, price, lots in attack:
@@ -251,7 +252,7 @@ def test_two_wallets_stay_within_the_bound_during_a_proposal_that_is_disputed(
 
 @pytest.mark.parametrize("proposed", [9_900, 10_000])
 def test_dust_trades_during_a_proposed_win_rewrite_no_price(proposed: int) -> None:
-    exchange = established(6_000, 3_900, 100)
+    exchange = established(6_000, 3_900, 100, rules=9)  # Since rules 10, the rivals are halted.
     exchange.trade(OTHERS, 6_000)
     exchange.apply_commands([c.MarketClose(1), life.Propose(1, proposed)])
     exchange.trade(WASHERS, 9_000, 10**4, market=3)

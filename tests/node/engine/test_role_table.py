@@ -61,6 +61,7 @@ STOP                 trader operator stopper    | trader operator stopper
 STOP_LIFT            trader operator            | trader votes
 PAUSE                operator stopper           | operator stopper
 MARKET_HALT          operator stopper staff     | operator stopper staff
+EVENT_HALT           operator stopper staff     | operator stopper staff
 EVENT_CREATE         operator creator           | operator creator
 MARKET_CREATE        operator creator           | operator creator
 EVENT_CREATE_ONCE    operator creator staff     | operator creator staff
@@ -87,6 +88,8 @@ EVENT_PROPOSE        operator staff             | votes staff
 PROPOSE              operator                   | votes
 DECIDE               operator                   | votes
 MARKETS_PROPOSE      operator staff             | votes staff
+RESULTS_WITHDRAW     operator staff             | votes staff
+EVENT_STEP           operator staff             | votes staff
 EVENT_CLARIFY        operator staff             | votes staff
 EVENT_REOPEN         operator staff             | votes staff
 EVENT_TIMES          operator staff             | votes staff
@@ -107,6 +110,7 @@ WITHDRAWAL_TERMS_SET operator                   | votes
 PROTECT              votes                      | votes
 SIGNATURES_REQUIRE   operator                   | votes
 VOTES_WITHDRAW       operator staff             | operator staff
+VOTE_END             operator staff             | operator staff
 CHECKPOINT           operator                   | operator
 ACCOUNT_OPEN         operator                   |
 DEPOSIT              operator                   |
@@ -132,6 +136,8 @@ VALID: dict[str, c.Command] = {
     "EVENT_CLOSE": life.EventClose(2, 3),
     "EVENT_PROPOSE": life.EventPropose(2, 3, 1, voids=1),
     "MARKETS_PROPOSE": staff.MarketsPropose(3, (4,)),
+    "RESULTS_WITHDRAW": staff.ResultsWithdraw(5),
+    "EVENT_STEP": staff.EventStep((staff.EventClarify(1), staff.EventClarify(3))),
     "EVENT_CLARIFY": staff.EventClarify(1),
     "EVENT_REOPEN": staff.EventReopen(3),
     "EVENT_TIMES": staff.EventTimes(3, 4),
@@ -163,6 +169,10 @@ def venue(request: pytest.FixtureRequest) -> ProtectedVenue:
         [c.MarketHalt(4), c.EventCreate(exclusive=EventKind.AUGMENTED), c.MarketCreate(4)]
     )
     made.execute(c.MarketCreate(4, name=b""))
+    made.apply_commands(
+        [c.EventCreate(), c.MarketCreate(5), life.MarketTerms(7, challenge_seconds=3_600)]
+    )
+    made.execute(life.EventPropose(5, 7, 1, voids=1))
     made.execute(HouseSet(address_of(3)))
     made.execute(a.Stop(0, Scope.MARKET, 1))
     return made.protect() if request.param else made

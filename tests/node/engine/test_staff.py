@@ -65,19 +65,19 @@ def test_one_key_only_votes_for_what_takes_two(venue: StaffedVenue) -> None:
 
     for command in (
         c.MarketOpen(markets[0]),
+        s.EventReopen(event),
         c.MarketClose(markets[1]),
         life.EventClose(event, markets[-1]),
         winner(event, markets),
         life.EventPropose(event, markets[-1], 3, voids=1),
         s.MarketsPropose(event, (markets[1],)),
-        s.EventReopen(event),
         s.EventClarify(event),
         s.EventTimes(event, markets[-1], 2 * DAY_NS + venue.venue.stamp_ns),
     ):
         assert [venue.code_of(command, venue.sam) for _ in range(2)] == [Code.VOTES_MISSING] * 2
 
-    states = [venue.state_of(market) for market in markets]
-    assert states == [MarketState.HALTED, MarketState.OPEN, MarketState.OPEN]
+    assert {venue.state_of(market) for market in markets} == {MarketState.HALTED}
+    assert venue.venue.state.life_pages.resolutions.count == 0
     assert not answer(venue, Subject.NOTES)
 
 
@@ -297,14 +297,18 @@ def test_one_operator_stops_a_key_with_its_votes_and_its_results(venue: StaffedV
 
 def test_votes_of_staff_never_count_for_a_quorum_of_operators(venue: StaffedVenue) -> None:
     event, markets = venue.list_event(2)
+    venue.bet(markets[0], 100)
     assert venue.code_of(winner(event, markets), venue.sam) == Code.VOTES_MISSING
-    venue.bet(markets[0], 101)
+    assert venue.agree(s.StaffLimitsSet(99 * USDC)) == Code.OK
 
     assert venue.code_of(winner(event, markets)) == Code.VOTES_MISSING
 
 
 def test_operator_can_be_the_second_person_within_the_limits_of_staff(venue: StaffedVenue) -> None:
     first, second = venue.list_event(2), venue.list_event(2)
+
+    # In a market that trades, an operator's signature would halt it, and so take it from staff.
+    assert venue.together(life.EventClose(second[0], second[1][-1])) == Code.OK
 
     assert venue.code_of(winner(*first), venue.sam) == Code.VOTES_MISSING
     assert venue.code_of(winner(*first)) == Code.OK

@@ -72,11 +72,11 @@ def test_one_command_names_any_winners_among_1024_markets() -> None:
 def test_vote_is_rejected_whole_if_a_market_was_paid_while_it_waited() -> None:
     venue, markets = closed_event(3, EventKind.INDEPENDENT)
     assert venue.agree(life.Propose(markets[1], 0)) == Code.OK
-    correction = life.EventPropose(EVENT, markets[-1], 3, (1,))
-    assert venue.code_of(correction) == Code.VOTES_MISSING
+    result = life.EventPropose(EVENT, markets[-1], 3, (0,))
+    assert venue.code_of(result) == Code.VOTES_MISSING
     venue.run_until(venue.venue.stamp_ns + WINDOW * SECOND_NS)
 
-    assert venue.code_of(correction, venue.operators[1]) == Code.EVENT_CHANGED
+    assert venue.code_of(result, venue.operators[1]) == Code.EVENT_CHANGED
     assert venue.venue.state.life_pages.resolutions.count == 0
 
 

@@ -1,4 +1,4 @@
-"""Commands of rules 9 about staff, notes and the maker. See `tests.support.commands.basic`."""
+"""Commands about staff, whole events, notes and the maker. See `tests.support.commands.basic`."""
 
 import struct
 from dataclasses import dataclass
@@ -140,3 +140,60 @@ class OutcomeAdd(OutcomeName):
     """Name a placeholder, and open it."""
 
     kind = 102
+
+
+@dataclass(frozen=True)
+class EventHalt(Command):
+    """Halt an event, or one of its markets, in any phase."""
+
+    kind = 75
+    event: int
+    market: int = 0
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<ii", self.event, self.market)
+
+
+@dataclass(frozen=True)
+class ResultsWithdraw(Command):
+    """Delete the results of some markets of an event, or of all."""
+
+    kind = 76
+    event: int
+    markets: tuple[int, ...] = ()
+    evidence: bytes = bytes(32)
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        listed = struct.pack(f"<{len(self.markets)}i", *self.markets)
+        return struct.pack("<i4x32s160s", self.event, self.evidence, listed)
+
+
+@dataclass(frozen=True)
+class VoteEnd(Command):
+    """Withdraw or refuse a vote."""
+
+    kind = 77
+    vote: int
+    command_id: int = 0
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        return struct.pack("<qq", self.vote, self.command_id)
+
+
+@dataclass(frozen=True)
+class EventStep(Command):
+    """Execute several commands about events as one."""
+
+    kind = 78
+    parts: tuple[Command, ...] = ()
+    rest: bytes = b""
+    """What follows the parts, to make a malformed step."""
+
+    def body(self) -> bytes:
+        """Return the frame's bytes after the sequence number."""
+        bodies = [(part.kind, part.body().rstrip(b"\0")) for part in self.parts]
+        packed = b"".join(bytes([kind, len(body)]) + body for kind, body in bodies)
+        return struct.pack("<256s", packed + self.rest)

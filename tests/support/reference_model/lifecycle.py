@@ -47,11 +47,38 @@ class ModelLifecycle(ModelLedger):
 
     def _marketopen(self, command: c.MarketOpen) -> Outcome:
         market = self._in_state(command.market, NOT_OPEN)
-        require(not market.event.is_decided, Code.MARKET_STATE_INVALID)
+        require(not self._is_barred(market), Code.MARKET_STATE_INVALID)
         require(market.is_named, Code.OUTCOME_UNNAMED)
         self._open(market)
         market.opens_at_ns = market.waits_since_ns = 0
         return Outcome(Code.OK)
+
+    def _has_winner(self, event: ModelEvent) -> bool:
+        """Return whether, since rules 10, an outcome is proposed to get anything."""
+        known = [self.resolutions.get(market.number) for market in event.markets]
+        return self.rules >= 10 and bool(event.exclusive) and any(r and r.price for r in known)
+
+    def _has_result(self, market: ModelMarket) -> bool:
+        return market.number in self.resolutions or self._has_winner(market.event)
+
+    def _is_barred(self, market: ModelMarket) -> bool:
+        return market.event.is_decided or self._has_result(market)
+
+    def _stop_for_result(self, market: ModelMarket) -> None:
+        """Close a market, or since rules 10, halt it and cancel its orders."""
+        if market.state not in (MarketState.CREATED, *UNDER_WAY):
+            return
+        if self.rules < 10:
+            self._close_market(market)
+        elif market.is_named:
+            self._move(market, MarketState.HALTED)
+            market.sweeping = True
+            market.opens_at_ns = market.waits_since_ns = 0
+
+    def _close_halted(self, number: int) -> None:
+        for order in list(self.orders.values()):
+            if order.market == number:
+                self._close(order, CloseReason.MARKET_PAUSED)
 
     def _open(self, market: ModelMarket) -> None:
         """Open a market. A market in an auction is uncrossed first."""
@@ -76,7 +103,7 @@ class ModelLifecycle(ModelLedger):
 
     def _auctioncall(self, command: life.AuctionCall) -> Outcome:
         market = self._in_state(command.market, BEFORE_OPEN)
-        require(not market.event.is_decided, Code.MARKET_STATE_INVALID)
+        require(not self._is_barred(market), Code.MARKET_STATE_INVALID)
         require(market.is_named, Code.OUTCOME_UNNAMED)
         if command.begins_at_ns == 0:
             self._call(market)
@@ -160,7 +187,7 @@ class ModelLifecycle(ModelLedger):
 
     def _call_on_time(self, market: ModelMarket) -> None:
         market.calls_at_ns = 0
-        if market.state in BEFORE_OPEN and market.is_named and not market.event.is_decided:
+        if market.state in BEFORE_OPEN and market.is_named and not self._is_barred(market):
             self._call(market)
 
     def _call(self, market: ModelMarket) -> None:
@@ -187,7 +214,7 @@ class ModelLifecycle(ModelLedger):
 
     def _open_on_time(self, market: ModelMarket) -> None:
         due, market.opens_at_ns = market.opens_at_ns, 0
-        if market.state in NOT_OPEN and market.is_named and not market.event.is_decided:
+        if market.state in NOT_OPEN and market.is_named and not self._is_barred(market):
             try:
                 self._open(market)
             except RejectedError:  # The auction continues while trading is blocked.

@@ -94,7 +94,8 @@ class ModelOutcomes(ModelLifecycle):
         require(event_number in self.events, Code.UNKNOWN_EVENT)
         account, event = self.accounts[number], self.events[event_number]
         self._require_level_of_event(account, event, most)
-        stopped = any(market.state == stopping for market in event.markets)
+        undecided = [market for market in event.markets if market.number not in self.resolutions]
+        stopped = any(market.state == stopping for market in undecided)
         require(not stopped, Code.MARKET_NOT_OPEN)
         require(bool(event.exclusive) and len(event.markets) > 1, Code.EVENT_NOT_EXCLUSIVE)
         settled = any(market.state in SETTLED for market in event.markets)
@@ -117,6 +118,7 @@ class ModelOutcomes(ModelLifecycle):
         market = self.markets[command.market]
         require(market.state == MarketState.CREATED, Code.MARKET_STATE_INVALID)
         require(not market.is_named, Code.OUTCOME_NAMED)
+        require(not self._has_result(market), Code.RESOLUTION_PENDING)
         market.is_named = True
         return Outcome(Code.OK)
 
@@ -141,7 +143,10 @@ class ModelOutcomes(ModelLifecycle):
         winners = [market for market in left if market.number == winner]
         require(len(winners) == 1, Code.WINNER_INVALID)
         require(winners[0].is_named, Code.OUTCOME_UNNAMED)
-        for market in left:
+        self._require_uncontested(event, winner)
+
+    def _require_uncontested(self, event: ModelEvent, winner: int) -> None:
+        for market in event.markets:
             resolution = self.resolutions.get(market.number)
             if resolution and market.number != winner:
                 lost = resolution.stage == ResolutionStage.PROPOSED and resolution.price == 0

@@ -42,7 +42,7 @@ class ModelResolutions(ModelOutcomes):
         return self.resolutions.setdefault(number, ModelResolution())
 
     def _propose(self, command: life.Propose) -> Outcome:
-        market = self._proposable(command.market, command.price)
+        market = self._proposable(command.market, command.price, by_people=True)
         known = self.resolutions.get(market.number, ModelResolution())
         require(known.turn == 0, Code.RESOLUTION_DISPUTED)
         require(not self._has_ended(known), Code.RESOLUTION_PENDING)
@@ -55,7 +55,22 @@ class ModelResolutions(ModelOutcomes):
                     final_at_ns = self.resolutions[market.number].final_at_ns
                     rival.final_at_ns = max(rival.final_at_ns, final_at_ns)
                     self._set_proposal(other, 0, command.evidence)
+        self._stop_rivals(market)
         return Outcome(Code.OK)
+
+    def _stop_rivals(self, market: ModelMarket) -> None:
+        if self.rules >= 10 and market.event.exclusive and self._proposed_price(market):
+            for other in market.event.markets:
+                self._stop_for_result(other)
+
+    def _is_halted_by_result(self, market: ModelMarket) -> bool:
+        return self.rules >= 10 and market.state == MarketState.HALTED and self._has_result(market)
+
+    def _waits_for_close(self, market: ModelMarket) -> bool:
+        """Return whether a market, or a rival of it, closes only when the result is final."""
+        others = [other.state for other in market.event.markets if other is not market]
+        has_rival = self._has_winner(market.event) and any(state in UNDER_WAY for state in others)
+        return has_rival or self._is_halted_by_result(market)
 
     def _unsettled(self, event: int) -> list[ModelMarket]:
         require(event in self.events, Code.UNKNOWN_EVENT)
@@ -80,8 +95,7 @@ class ModelResolutions(ModelOutcomes):
             require(not self._has_ended(known), Code.RESOLUTION_PENDING)
         results = list(zip(markets, self._event_prices(command, markets), strict=True))
         for market in markets:
-            if market.state != MarketState.CLOSED:
-                self._close_market(market)
+            self._stop_for_result(market)
         if not markets[0].event.exclusive:
             for result in results:
                 self._propose_together([result], command.evidence)
@@ -96,7 +110,12 @@ class ModelResolutions(ModelOutcomes):
 
     def _event_prices(self, command: life.EventPropose, markets: list[ModelMarket]) -> list[int]:
         is_exclusive, named = markets[0].event.exclusive, [one for one in markets if one.is_named]
-        if command.voids == 1 and not command.winners:
+        has_losers = self.rules >= 10 and is_exclusive and command.winners
+        if command.voids == 1 and (has_losers or not command.winners):
+            require(all(place < len(markets) for place in command.winners), Code.WINNER_INVALID)
+            named = [market for market in named if markets.index(market) not in command.winners]
+            if has_losers:
+                require(bool(named) and self._prices(markets[0]) < WHOLE, Code.WINNER_INVALID)
             require(bool(named), Code.OUTCOME_UNNAMED)
             if not is_exclusive:
                 return [WHOLE // 2 for _ in markets]
@@ -106,7 +125,7 @@ class ModelResolutions(ModelOutcomes):
         fits = command.voids == 0 and all(place < len(markets) for place in command.winners)
         require(fits and (not is_exclusive or len(command.winners) == 1), Code.WINNER_INVALID)
         if is_exclusive:
-            self._proposable(markets[command.winners[0]].number, WHOLE)
+            self._require_price(markets[command.winners[0]], WHOLE)
         return [WHOLE * (place in command.winners) for place in range(len(markets))]
 
     def _proposed_price(self, market: ModelMarket) -> int | None:
@@ -135,16 +154,20 @@ class ModelResolutions(ModelOutcomes):
         """Return whether an operator has sent the command."""
         raise NotImplementedError
 
-    def _proposable(self, number: int, price: int) -> ModelMarket:
+    def _proposable(self, number: int, price: int, *, by_people: bool = False) -> ModelMarket:
         require(number in self.markets, Code.UNKNOWN_MARKET)
         market = self.markets[number]
-        require(market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
+        is_halted = by_people and self._is_halted_by_result(market)
+        require(is_halted or market.state == MarketState.CLOSED, Code.MARKET_STATE_INVALID)
+        self._require_price(market, price)
+        return market
+
+    def _require_price(self, market: ModelMarket, price: int) -> None:
         require(0 <= price <= WHOLE, Code.RESOLUTION_PRICE_OUT_OF_RANGE)
         if market.event.exclusive:
             total = price + self._prices(market)
             require(total <= WHOLE, Code.RESOLUTION_SUM_INVALID)
         require(market.is_named or price == 0, Code.OUTCOME_UNNAMED)
-        return market
 
     def _has_ended(self, known: ModelResolution) -> bool:
         """Return whether the challenge window is over, even if settlement is still delayed."""
@@ -187,7 +210,7 @@ class ModelResolutions(ModelOutcomes):
         known = self.resolutions[market.number]
         if self.rules >= 4 and price != known.price:
             self._begin_window(market, price, evidence)
-        if known.final_at_ns <= self.now_ns:
+        if known.final_at_ns <= self.now_ns and not self._waits_for_close(market):
             self._make_final(market, price)
         else:
             self._set_proposal(market, price, evidence)
@@ -195,12 +218,18 @@ class ModelResolutions(ModelOutcomes):
     def _decide(self, command: life.Decide) -> Outcome:
         require(command.market in self.markets, Code.UNKNOWN_MARKET)
         market = self.markets[command.market]
-        self._require_final(market, command.price)
+        if market.state in SETTLED or not self._waits_for_close(market):
+            self._require_final(market, command.price)
+        else:
+            if self._names_winner(market, command.price):
+                self._require_uncontested(market.event, market.number)
+            self._require_price(market, command.price)
         known = self.resolutions.get(command.market, ModelResolution())
         require(known.stage == ResolutionStage.DISPUTED, Code.RESOLUTION_NOT_DISPUTED)
         if self.rules >= 4:
             known.is_held, known.words = True, {}
         self._settle_dispute(market, command.price, command.evidence)
+        self._stop_rivals(market)
         return Outcome(Code.OK)
 
     def _attest(self, command: life.Attest) -> Outcome:
@@ -224,11 +253,14 @@ class ModelResolutions(ModelOutcomes):
             self._require_final(market, command.price)
             known.words = attestations
             self._settle_dispute(market, command.price, command.evidence)
+            self._stop_rivals(market)
             return Outcome(Code.OK)
         self._resolution(command.market).words = attestations
         proposed = known.stage == ResolutionStage.PROPOSED
         if enough and not known.turn and not (proposed and (known.price, known.evidence) == word):
             self._begin_window(market, *word)
+        if enough:
+            self._stop_rivals(market)
         return Outcome(Code.OK)
 
     def _names_winner(self, market: ModelMarket, price: int) -> bool:
@@ -251,8 +283,10 @@ class ModelResolutions(ModelOutcomes):
             for other in market.event.markets
             if other is not market and other.state not in SETTLED
         ]
-        trades = any(other.state in UNDER_WAY for other in market.event.markets)
-        if self.rules >= 9 and price == 0 and trades:
+        trades = any(
+            other.state in UNDER_WAY for other in market.event.markets if other is not market
+        )
+        if self.rules >= 9 and price == 0 and trades and not self._has_winner(market.event):
             return True
         stages = [known.stage for known in others]
         proposed = [known.price for known in others if known.stage == ResolutionStage.PROPOSED]
@@ -287,9 +321,24 @@ class ModelResolutions(ModelOutcomes):
         ]
         return super()._due() + proposed
 
+    def _close_for_payout(self, market: ModelMarket) -> None:
+        """Close a market, or all outcomes if people have divided the whole payout among them."""
+        known = [self.resolutions.get(other.number) for other in market.event.markets]
+        total = self._prices(market) + sum(r.price for r in known if r and not r.words)
+        is_divided = market.event.exclusive and total == WHOLE
+        for other in market.event.markets if is_divided else [market]:
+            if other.state in (MarketState.CREATED, *UNDER_WAY):
+                self._close_market(other)
+                other.sweeping = False
+
     def _be_final(self, number: int) -> None:
         """Settle a market whose proposal was not disputed in time."""
         known, market = self.resolutions[number], self.markets[number]
+        if self.rules >= 10:
+            if not self._is_agreed(market, known.price):
+                self._set_disputed(known)
+                return
+            self._close_for_payout(market)
         try:
             self._require_final(market, known.price)
         except RejectedError as rejection:

@@ -82,6 +82,8 @@ class ModelVenue(ModelAuctions, ModelOwners, ModelArchive):
                     order for order in self.orders.values() if order.market == market.number
                 ]:
                     self._close(order, CloseReason.MARKET_CLOSED)
+            elif market.sweeping and market.state == MarketState.HALTED:
+                self._close_halted(market.number)
             elif market.sweeping:
                 for account in self.accounts.values():
                     self._pay(account, market)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+from quorumbook.node.domain.records import VOTES_PER_KEY
+from quorumbook.node.domain.vote_ids import id_of
 from tests.support.commands import lifecycle as life
 from tests.support.commands import staff
 from tests.support.engine.venue_driver import address_of
@@ -101,3 +103,36 @@ def _postpone(names: Names, _: str, match: re.Match[str]) -> Meaning:
 @sentence(r"adds (?P<name>\w+) as (?P<market>\w+)")
 def _add_outcome(names: Names, _: str, match: re.Match[str]) -> Meaning:
     return Meaning(staff.OutcomeAdd(names.market(match["market"]), _name(match)))
+
+
+@sentence(r"halts event (?P<event>\w+)")
+def _halt_event(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    return Meaning(staff.EventHalt(_event(names, match)))
+
+
+@sentence(r"withdraws the results of (?P<event>\w+)")
+def _withdraw_results(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    return Meaning(staff.ResultsWithdraw(_event(names, match), evidence=b"evidence"))
+
+
+@sentence(r"lets (?P<market>\w+) win in (?P<event>\w+) and halts (?P<other>\w+)")
+def _take_step(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    result = staff.MarketsPropose(
+        _event(names, match), _markets(names, match["market"]), (), 10_000
+    )
+    halt = staff.EventHalt(names.events.get(match["other"], NOBODY))
+    return Meaning(staff.EventStep((result, halt)))
+
+
+@sentence(r"halts events (?P<event>\w+) and (?P<other>\w+) in one step")
+def _halt_in_step(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    halts = (staff.EventHalt(names.events[match[name]]) for name in ("event", "other"))
+    return Meaning(staff.EventStep(tuple(halts)))
+
+
+@sentence(r"ends the vote of (?P<name>\w+)")
+def _end_vote(names: Names, _: str, match: re.Match[str]) -> Meaning:
+    """End the first vote of a key. If it has none, name one that does not exist."""
+    number = names.key_number(names.key(match["name"])) * VOTES_PER_KEY
+    vote = names.state().protection.votes.by_number.get(number)
+    return Meaning(staff.VoteEnd(number, id_of(vote.kind, vote.body) if vote else 0))

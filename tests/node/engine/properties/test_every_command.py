@@ -39,6 +39,7 @@ OF_STAFF = (
         staff.EventTimes,
         staff.OutcomeAdd,
     ),
+    *(staff.EventHalt, staff.ResultsWithdraw, staff.VoteEnd, staff.EventStep),
 )
 
 

@@ -41,6 +41,12 @@ of_staff = st.one_of(
     st.builds(life.EventPropose, st.just(CUP), teams, st.integers(2, 5), st.just((0,))),
     st.builds(life.EventPropose, st.just(OTHER), st.just(8), st.just(2), voids=st.just(1)),
     st.builds(c.MarketHalt, markets),
+    st.builds(s.EventHalt, events),
+    st.builds(s.ResultsWithdraw, events, some_teams),
+    st.builds(
+        s.EventStep,
+        st.tuples(eliminations, st.builds(s.MarketsPropose, st.just(OTHER), st.just(RIVALS[:1]))),
+    ),
     st.builds(life.Dispute, markets),
     st.builds(s.EventReopen, events),
     st.builds(s.EventClarify, events, st.binary(max_size=1)),
