@@ -6,26 +6,21 @@ import click
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.cli.commands import event_changes, event_results
+from quorumbook.cluster.cli.commands import event_changes
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.final_steps import (
-    confirm_market,
     read_stake,
-    yes_option,
 )
 from quorumbook.cluster.cli.commands.options.market_names import EVENT
 from quorumbook.cluster.cli.commands.options.titles import first_texts, keep_texts, read_titles
-from quorumbook.cluster.cli.commands.options.values import NUMBER, TITLE
+from quorumbook.cluster.cli.commands.options.values import TITLE
 from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
 from quorumbook.cluster.cli.commands.reporting.pages import Page, page_options
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.market_table import COLUMNS, as_dict, row
 from quorumbook.cluster.runtime.parsing.titles import log_name
-from quorumbook.cluster.runtime.venue.results import require_no_window
-from quorumbook.cluster.runtime.venue.settled_markets import for_event
 from quorumbook.node.domain.terms import EventKind
-from quorumbook.node.domain.units import PRICE_SCALE
 
 
 @click.group("event", short_help="create, halt, clarify, postpone, close and show events")
@@ -38,7 +33,7 @@ def command() -> None:
     """
 
 
-for _command in (*event_changes.COMMANDS, *event_results.COMMANDS):
+for _command in event_changes.COMMANDS:
     command.add_command(_command)
 
 
@@ -76,32 +71,6 @@ def create(name: str, *, exclusive: bool, augmented: bool, data: Path) -> Result
     number = trade(data, work)
     return Result(
         {"event": number, "name": log_name(name), "title": name, **kind}, f"event {number}: {name}"
-    )
-
-
-@command.command("resolve", short_help="resolve an exclusive event to its winner")
-@click.argument("event", type=EVENT)
-@click.argument("winner", type=NUMBER)
-@yes_option
-@data_option
-@prints_result
-def resolve(event: int, winner: int, *, yes: bool, data: Path) -> Result:
-    """Resolve the exclusive EVENT: its market WINNER to YES, all others to NO.
-
-    Positions are paid at once. Markets with a challenge window need `quorumbook event propose`.
-
-    Example: quorumbook event resolve 1 3
-    """
-    del yes
-    advice = f"`quorumbook event propose {event} {winner}` proposes the winner"
-    read(data, lambda client: require_no_window(client, winner, advice))
-    confirm_market(data, winner, "Pay out this result now?", PRICE_SCALE)
-    index = trade(
-        data, lambda client: for_event(client, event, client.admin.resolve_event(event, winner))
-    ).log_index
-    return Result(
-        {"event": event, "winner": winner, "log_index": index},
-        f"event {event} is resolved as of log index {index}: market {winner} has won",
     )
 
 

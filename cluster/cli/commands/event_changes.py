@@ -11,13 +11,15 @@ from typing import Final
 import click
 
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
-from quorumbook.cluster.cli.commands.options.final_steps import yes_option
+from quorumbook.cluster.cli.commands.options.final_steps import read_stake, yes_option
 from quorumbook.cluster.cli.commands.options.market_names import EVENT
 from quorumbook.cluster.cli.commands.options.office_work import act
 from quorumbook.cluster.cli.commands.options.timestamps import TIME
 from quorumbook.cluster.cli.commands.options.values import PRICE, USDC
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
+from quorumbook.cluster.cli.commands.venue_access import read
 from quorumbook.cluster.services.markets.life import changes, results
+from quorumbook.node.domain.terms import MarketState
 
 _event_argument: Final = click.argument("event", type=EVENT)
 _markets_option: Final = click.option(
@@ -36,6 +38,9 @@ def _acts(command: Callable[..., Result]) -> Callable[..., None]:
 def halt(event: int, *, markets: tuple[str, ...], data: Path) -> Result:
     """Halt trading in EVENT at once. Its orders stay, and can be cancelled.
 
+    Only `event open` ends the halt, also of a market that was to open later. An auction loses its
+    orders.
+
     Example: quorumbook event halt 1
     """
     return act(data, partial(changes.plan_halt, event=event, markets=markets))
@@ -46,14 +51,33 @@ def halt(event: int, *, markets: tuple[str, ...], data: Path) -> Result:
 @yes_option
 @_acts
 def open_event(event: int, *, yes: bool, data: Path) -> Result:
-    """Open the markets of EVENT that have not opened yet, and the halted ones.
+    """Open the halted markets of EVENT. If there are none, open those that have not opened yet.
 
-    Ending a halt takes a second person.
+    Ending a halt takes a second person. A market whose result is signed or proposed stays halted.
 
     Example: quorumbook event open 1
     """
     del yes
     return act(data, partial(changes.plan_opening, event=event), "Open it?")
+
+
+@click.command("close", short_help="close all markets of an event permanently")
+@_event_argument
+@yes_option
+@data_option
+@prints_result
+def close(event: int, *, yes: bool, data: Path) -> Result:
+    """Close all markets of EVENT permanently, and the lines of a match. Orders are cancelled.
+
+    Example: quorumbook event close 1
+    """
+    del yes
+    stake = read(data, lambda client: read_stake(data, client, event))
+    closed = [market.number for market in stake.unsettled if market.state != MarketState.CLOSED]
+    about = {"event": event, "title": stake.titles.of(stake.event), "closed": closed}
+    plan = partial(changes.plan_close, event=event)
+    question = "Close it permanently, and cancel its orders? This cannot be undone."
+    return act(data, plan, question, at_stake_micro_usdc=stake.money, **about)
 
 
 @click.command("clarify", short_help="add a dated note to the rules")
@@ -131,7 +155,7 @@ def dispute(event: int, reason: str, *, markets: tuple[str, ...], data: Path) ->
     type=(str, PRICE),
     multiple=True,
     metavar="MARKET PRICE",
-    help="Where the maker starts in a market. Default: its last price, or even prices.",
+    help="Where the maker starts for a market or team. Default: its last price, or even prices.",
 )
 @yes_option
 @_acts
@@ -161,4 +185,4 @@ def maker(event: int, *, paused: bool, data: Path) -> Result:
     return act(data, partial(changes.plan_maker_pause, event=event, paused=paused))
 
 
-COMMANDS: Final = (halt, open_event, clarify, postpone, add, dispute, fund, maker)
+COMMANDS: Final = (halt, open_event, close, clarify, postpone, add, dispute, fund, maker)

@@ -16,6 +16,7 @@ from quorumbook.cluster.cli.commands.options.amounts import Tick
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.final_steps import confirm_market, yes_option
 from quorumbook.cluster.cli.commands.options.market_names import EVENT, EVENT_OR_ALL, MARKET
+from quorumbook.cluster.cli.commands.options.office_work import at_office, require_right_opening
 from quorumbook.cluster.cli.commands.options.timestamps import TIME, TIME_OR_NEVER
 from quorumbook.cluster.cli.commands.options.titles import (
     Titles,
@@ -23,7 +24,7 @@ from quorumbook.cluster.cli.commands.options.titles import (
     keep_texts,
     titles_of,
 )
-from quorumbook.cluster.cli.commands.options.values import FEE_BPS, PRICE, TITLE
+from quorumbook.cluster.cli.commands.options.values import FEE_BPS, TITLE
 from quorumbook.cluster.cli.commands.reporting.currency import currency
 from quorumbook.cluster.cli.commands.reporting.failures import WrongInputError
 from quorumbook.cluster.cli.commands.reporting.output_options import wide_option
@@ -50,7 +51,6 @@ from quorumbook.cluster.runtime.parsing.titles import log_name, name_key
 from quorumbook.cluster.runtime.venue.created import require_created_market
 from quorumbook.cluster.runtime.venue.market_rules import MarketTemplate, give_rules, model_of
 from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, NEEDS_CLOSING, has_real_money
-from quorumbook.cluster.runtime.venue.results import require_no_window
 from quorumbook.cluster.runtime.venue.roles import protection_of
 from quorumbook.cluster.runtime.venue.settled_markets import for_market
 from quorumbook.cluster.runtime.venue.votes import with_texts
@@ -193,6 +193,7 @@ def open_market(market: int, *, data: Path) -> Result:
 
     Example: quorumbook market open 1
     """
+    at_office(data, partial(require_right_opening, market=market), sends=False)
     return _advance(data, market, "open", lambda client: _open(client, market))
 
 
@@ -305,50 +306,6 @@ def show_clearing(market: int, *, data: Path) -> Result:
         {"market": market, **found._asdict()},
         f"market {market}: {shares(found.lots)} shares would trade at {price(found.price)}{rest}",
     )
-
-
-@command.command("resolve", short_help="resolve a closed market to a price")
-@click.argument("market", type=MARKET)
-@click.argument("outcome", type=PRICE)
-@yes_option
-@data_option
-@prints_result
-def resolve(market: int, outcome: int, *, yes: bool, data: Path) -> Result:
-    """Resolve the closed MARKET at the price OUTCOME of YES: 1 if YES won, 0 if NO won.
-
-    Positions are paid at once. In an exclusive event, 1 names the winner and resolves all markets.
-
-    Example: quorumbook market resolve 1 1
-    """
-    del yes
-    advice = f"`quorumbook resolution propose {market} PRICE` proposes a result"
-    read(data, lambda client: require_no_window(client, market, advice))
-    confirm_market(data, market, "Pay out this result now?", outcome)
-    return _advance(
-        data, market, "resolved", lambda client: client.admin.resolve_market(market, outcome)
-    )
-
-
-@command.command("void", short_help="void a closed market")
-@click.argument("market", type=MARKET)
-@yes_option
-@data_option
-@prints_result
-def void(market: int, *, yes: bool, data: Path) -> Result:
-    """Void the closed MARKET: it has no winner, and all outcomes are paid the same.
-
-    Positions are paid at once. Markets with a challenge window need `quorumbook event void`.
-
-    Example: quorumbook market void 1
-    """
-    del yes
-    advice = (
-        "`quorumbook event void` proposes to void its whole event, and `quorumbook resolution "
-        f"propose {market} 0.5` to pay half in this market"
-    )
-    read(data, lambda client: require_no_window(client, market, advice, may_decide=True))
-    confirm_market(data, market, "Void this market, and pay it out now?")
-    return _advance(data, market, "voided", lambda client: client.admin.void_market(market))
 
 
 @command.command("show", short_help="show a market, its rules and its times")

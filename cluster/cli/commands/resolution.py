@@ -15,6 +15,7 @@ from quorumbook.cluster.cli.commands.options.final_steps import (
     yes_option,
 )
 from quorumbook.cluster.cli.commands.options.market_names import MARKET
+from quorumbook.cluster.cli.commands.options.office_work import at_office
 from quorumbook.cluster.cli.commands.options.values import PRICE
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
@@ -24,10 +25,9 @@ from quorumbook.cluster.runtime.output.console import price
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
-from quorumbook.cluster.runtime.venue.results import step_for
 from quorumbook.cluster.runtime.venue.settled_markets import for_market
-from quorumbook.node.domain.command_senders import COMMAND_SINCE
-from quorumbook.node.domain.commands import ATTEST_WITH_TERMS
+from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.reviews import PAYS_AT_ONCE, review
 from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage
 
@@ -87,7 +87,7 @@ def propose(market: int, outcome: int, *, evidence: bytes, yes: bool, data: Path
     Example: quorumbook resolution propose 1 1
     """
     del yes
-    _confirm_if_final(data, market, outcome)
+    _confirm_if_final(data, Command.of(lambda frames: frames.propose(market, outcome, evidence)))
     return _say(
         data,
         market,
@@ -139,10 +139,8 @@ def attest(
 
 
 async def _terms_to_attest(client: Client, number: int) -> bytes:
-    """Return the digest of a market's terms; nothing under older rules, or without the market."""
+    """Return the digest of a market's terms; nothing without the market."""
     queries = client.queries
-    if (await queries.status()).rules_version < COMMAND_SINCE[ATTEST_WITH_TERMS]:
-        return b""
     market, terms = await queries.market(number), await queries.market_terms(number)
     event = await queries.event(market.event) if market else None
     return attested_terms(market, terms, event) if market and terms and event else b""
@@ -157,7 +155,7 @@ async def _terms_to_attest(client: Client, number: int) -> bytes:
 def dispute(market: int, *, name: str | None, evidence: bytes, data: Path) -> Result:
     """Dispute the proposed resolution of MARKET. It must then be decided.
 
-    After an operator's dispute, resolvers cannot decide it (since rules 4).
+    After an operator's dispute, resolvers cannot decide it.
 
     Example: quorumbook resolution dispute 1 --by oracle
     """
@@ -182,13 +180,13 @@ def dispute(market: int, *, name: str | None, evidence: bytes, data: Path) -> Re
 def decide(market: int, outcome: int, *, evidence: bytes, yes: bool, data: Path) -> Result:
     """Decide the dispute about MARKET: it resolves to the price OUTCOME of YES.
 
-    Another price than the proposed one starts a new challenge window (since rules 4). Otherwise
-    the decision is final when the running window ends.
+    Another price than the proposed one starts a new challenge window. Otherwise the decision is
+    final when the running window ends.
 
     Example: quorumbook resolution decide 1 0
     """
     del yes
-    _confirm_if_final(data, market, outcome)
+    _confirm_if_final(data, Command.of(lambda frames: frames.decide(market, outcome, evidence)))
     return _say(
         data,
         market,
@@ -207,7 +205,7 @@ def show(market: int, *, data: Path) -> Result:
     Example: quorumbook resolution show 1
     """
     found = read(data, lambda client: client.queries.resolution(market))
-    if found is None:
+    if found is None or (found.stage == ResolutionStage.ATTESTING and not found.attestations):
         return Result({}, f"market {market}: no resolution is proposed, or it is final already")
     stage = ResolutionStage(found.stage).name.lower()
     evidence = found.evidence.hex()
@@ -227,10 +225,13 @@ def show(market: int, *, data: Path) -> Result:
     )
 
 
-def _confirm_if_final(data: Path, market: int, outcome: int) -> None:
-    step = read(data, lambda client: step_for(client, market, outcome)) if is_asking() else None
-    if step is not None and step.is_final:
-        confirm_market(data, market, "Pay out this result now?", outcome)
+def _confirm_if_final(data: Path, command: Command) -> None:
+    if is_asking():
+        found = at_office(data, lambda office: review(office, Action((command,))), sends=False)
+        if PAYS_AT_ONCE in found.effects:
+            confirm_market(
+                data, command.market, "Pay out this result now?", command.number("price")
+            )
 
 
 def _resolver(data: Path, name: str) -> SigningKey:

@@ -1,4 +1,4 @@
-"""`quorumbook result`: the one command that gives a result, corrects it, or voids an event."""
+"""`quorumbook result`: the one command that gives a result, corrects it or withdraws it."""
 
 import re
 from functools import partial
@@ -18,6 +18,7 @@ from quorumbook.cluster.services.markets.life.results import (
     plan_markets,
     plan_void,
     plan_winner,
+    plan_withdrawal,
 )
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -37,6 +38,11 @@ _QUESTION: Final = "Sign this result?"
 @click.option("--back", multiple=True, metavar="TEAM", help="A team that was wrongly eliminated.")
 @click.option("--void", is_flag=True, help="There is no winner, and all sides are paid the same.")
 @click.option(
+    "--withdraw",
+    is_flag=True,
+    help="Take back a result that is not final. Its markets stay halted.",
+)
+@click.option(
     "--market",
     "markets",
     multiple=True,
@@ -47,7 +53,7 @@ _QUESTION: Final = "Sign this result?"
 @yes_option
 @data_option
 @prints_result
-def command(
+def command(  # noqa: PLR0913 - one for each option
     event: int,
     winners: tuple[str, ...],
     *,
@@ -55,25 +61,30 @@ def command(
     out: tuple[str, ...],
     back: tuple[str, ...],
     void: bool,
+    withdraw: bool,
     markets: tuple[str, ...],
     score: str | None,
     yes: bool,
     data: Path,
 ) -> Result:
-    """Close EVENT and name its WINNER: a team, a market's title, or `yes` or `no`.
+    """Name the WINNER of EVENT: a team, a market's title, `yes`, `no`, `none` or `draw`.
 
-    The command shows who will be paid how much. Where a second person is needed, it halts trading,
-    and prints what that person types. Nothing is paid until the challenge window has passed. Until
-    then, the same command with another winner corrects the result.
+    The command shows who will be paid how much. Trading halts at once, also in the rest of a
+    match. Where a second person is needed, it prints what that person types. Nothing is paid until
+    the challenge window has passed. Until then, the same command with another winner corrects the
+    result, and --withdraw takes it back.
 
     Example: quorumbook result 1 Owls --evidence "2:1, https://example.org/final"
     """
     del yes
-    if sum(map(bool, (winners or score, out or back, void))) != 1 or (
+    if sum(map(bool, (winners or score, out or back, void, withdraw))) != 1 or (
         markets and (out or back or score or len(winners) > 1)
     ):
-        raise click.UsageError("give either the WINNER, or --out, or --void")
+        raise click.UsageError("give either the WINNER, or --out, --void or --withdraw")
 
+    if withdraw:
+        plan = partial(plan_withdrawal, event=event, reason=evidence, markets=markets)
+        return act(data, plan, "Withdraw this result?")
     if markets:
         price = PRICE_SCALE // 2 if void else _price(winners[0])
         return act(

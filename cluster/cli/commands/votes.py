@@ -3,12 +3,13 @@
 import sys
 from functools import partial
 from pathlib import Path
+from typing import Final
 
 import click
 
-from quorumbook.client import Client, Reply
+from quorumbook.client import Client
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
-from quorumbook.cluster.cli.commands.options.office_work import office_of
+from quorumbook.cluster.cli.commands.options.office_work import at_office, office_of
 from quorumbook.cluster.cli.commands.options.questions import require_yes
 from quorumbook.cluster.cli.commands.options.titles import publish_voted_rules
 from quorumbook.cluster.cli.commands.reporting.currency import currency
@@ -26,12 +27,7 @@ from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
-from quorumbook.cluster.runtime.venue.roles import (
-    await_complete,
-    has_rules,
-    protection_of,
-    require_rules,
-)
+from quorumbook.cluster.runtime.venue.roles import await_complete, protection_of
 from quorumbook.cluster.runtime.venue.votes import (
     WaitingCommand,
     fields_of,
@@ -40,9 +36,12 @@ from quorumbook.cluster.runtime.venue.votes import (
 )
 from quorumbook.cluster.services.markets.life.actions import Action, Command
 from quorumbook.cluster.services.markets.life.reviews import Review, Reviewer
-from quorumbook.cluster.services.markets.life.signing import publish_start
+from quorumbook.cluster.services.markets.life.signing import publish_start, require_still_right
+from quorumbook.cluster.services.markets.life.waiting import end_signature
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.entries import NEWEST_RULES
+
+_STAYS: Final = "What it has halted or disputed stays so: `quorumbook todo` shows that"
 
 
 @click.group("votes", short_help="show and join the votes of operators")
@@ -129,6 +128,10 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
         with failures_explained():  # A server may have gone back since the first vote.
             await_readiness(open_deployment(data), yes=yes)
     agrees = ends_halt(found.votes[0]) and require_agreement(data, rpc)
+    action = Action((Command.voted(found.votes[0]),))
+    at_office(
+        data, lambda office: require_still_right(office, Reviewer(office), action), sends=False
+    )
     index = trade(data, lambda client: client.admin.join_vote(found.votes[0])).log_index
     if agrees:
         note_resumed(data)
@@ -141,8 +144,9 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
                 "--rules TEXT` with the text that was voted for. That may need another vote",
                 err=True,
             )
-    if kind == commands.EVENT_TIMES:
-        read(data, partial(_publish_start, data, Command.voted(found.votes[0])))
+    for part in action.parts:
+        if part.kind == commands.EVENT_TIMES:
+            at_office(data, partial(publish_start, command=part))
     protects = kind in {commands.PROTECT, commands.SIGNATURES_REQUIRE}
     next_steps = read(data, partial(_finish_protection, data)) if protects else []
     return Result(
@@ -154,28 +158,45 @@ def join(name: str, *, yes: bool, rpc: str | None = None, data: Path) -> Result:
     )
 
 
-@command.command("withdraw", short_help="withdraw all your votes")
+@command.command("withdraw", short_help="withdraw one of your votes, or all")
+@click.argument("name", metavar="[ID]", required=False)
 @data_option
 @prints_result
-def withdraw(*, data: Path) -> Result:
-    """Withdraw all waiting votes of your key, so that nobody can complete them.
+def withdraw(name: str | None, *, data: Path) -> Result:
+    """Withdraw your signature of the step ID, or all your votes, so that nobody can complete them.
+
+    The markets that a signature has halted stay so, until `quorumbook event open`.
 
     Example: quorumbook votes withdraw
     """
-
-    async def work(client: Client) -> Reply:
-        await require_rules(client, "voting")
-        return await client.admin.withdraw_votes()
-
-    index = trade(data, work).log_index
+    if name:
+        at_office(data, partial(end_signature, action_id=name, is_own=True))
+        return Result({"id": name}, f"your signature of {name} is withdrawn. {_STAYS}")
+    index = trade(data, lambda client: client.admin.withdraw_votes()).log_index
     return Result({"log_index": index}, f"no vote of this key waits, as of log index {index}")
+
+
+@command.command("refuse", short_help="refuse a result or a note that another person has signed")
+@click.argument("name", metavar="ID")
+@data_option
+@prints_result
+def refuse(name: str, *, data: Path) -> Result:
+    """Refuse the result or note ID, so that nobody can confirm it. `quorumbook todo` shows the ID.
+
+    You can refuse what you could confirm, but staff cannot end an operator's vote. Its markets
+    stay halted.
+
+    Example: quorumbook votes refuse 3f2a9c0d5e7b1846
+    """
+    at_office(data, partial(end_signature, action_id=name, is_own=False))
+    return Result({"id": name}, f"{name} is refused. {_STAYS}")
 
 
 async def _waiting(
     data: Path, client: Client, only: str | None = None
 ) -> list[tuple[WaitingCommand, Review]]:
     """Return the commands that wait, or the one with an id, and what each is about."""
-    found = await waiting_commands(client) if await has_rules(client) else []
+    found = await waiting_commands(client)
     with office_of(data, client, writes=False) as office:
         reviewer = Reviewer(office)
         return [
@@ -183,11 +204,6 @@ async def _waiting(
             for waiting in found
             if only in {None, waiting.id}
         ]
-
-
-async def _publish_start(data: Path, command: Command, client: Client) -> None:
-    with office_of(data, client) as office:
-        await publish_start(office, command)
 
 
 async def _finish_protection(data: Path, client: Client) -> list[str]:

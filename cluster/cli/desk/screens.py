@@ -18,14 +18,14 @@ from quorumbook.cluster.services.markets.life.finding import find_events
 from quorumbook.cluster.services.markets.life.needs import Need, needs
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.cluster.services.markets.life.people import acts_of, people_of
-from quorumbook.cluster.services.markets.life.questions import Question, find_lines, read_question
-from quorumbook.cluster.services.markets.life.results import pending_results
+from quorumbook.cluster.services.markets.life.questions import Question, read_match
 from quorumbook.cluster.services.markets.life.reviews import (
     Review,
     Reviewer,
     dispute_reasons,
     evidence_with,
 )
+from quorumbook.cluster.services.markets.life.situations import pending_results
 from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
 from quorumbook.cluster.services.markets.model import MarketPlan, Terms
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
@@ -74,9 +74,8 @@ async def search_screen(office: Office, text: str) -> Json:
 
 async def event_screen(office: Office, event: int) -> Json:
     """Return an event, or a match with its lines. Places without a name are only counted."""
-    main = await read_question(office, event)
-    lines = await find_lines(office, main.event)
-    family = [main, *([await read_question(office, lines.number)] if lines else [])]
+    family = await read_match(office, event)
+    main = family[0]
     standing = await Reviewer(office).standing(family)
     markets: list[Json] = []
     evidence: list[str] = []
@@ -112,7 +111,7 @@ async def event_screen(office: Office, event: int) -> Json:
 
 async def log_screen(office: Office) -> Json:
     """Return the limits of staff, and their last acts with the newest first."""
-    await office.require_rules()
+    await office.has_steps()  # Older rules have no staff.
     limits = await office.queries.staff_limits()
     acts = [
         {

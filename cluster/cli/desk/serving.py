@@ -23,7 +23,7 @@ async def serve(
     office: Office, data: Path, announce: Callable[[str], None], *, opens_browser: bool
 ) -> None:
     """Serve until SIGINT or SIGTERM. `data` is absolute, and `announce` gets the link."""
-    await office.require_rules()
+    await office.has_steps()
     file = data / LINK_FILE
     # At a fixed port, an earlier listener could have left a service worker in the browser.
     with socket.create_server((HOST, 0)) as listening:

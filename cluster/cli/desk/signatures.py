@@ -58,7 +58,6 @@ class Signatures:
         shown = await review(office, found.action)
 
         async def send(office: Office) -> Json:
-            await find_waiting(office, action_id)  # Or this would be the first vote of a new round.
             await _require_unchanged(office, found.action, shown)
             return await _signed(office, found.action)
 

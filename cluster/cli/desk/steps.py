@@ -79,6 +79,17 @@ class Void(_Step):
         return await results.plan_void(office, self.event, self.evidence)
 
 
+class Withdraw(_Step):
+    """Takes back results that are not final."""
+
+    reason: str
+    markets: list[str] = []
+
+    async def plan(self, office: Office) -> Action:
+        """Return its action."""
+        return await results.plan_withdrawal(office, self.event, self.reason, self.markets)
+
+
 class Dispute(_Step):
     """Stops proposed results."""
 
@@ -103,7 +114,7 @@ class Halt(_Step):
 
 
 class Open(_Step):
-    """Opens halted markets, and perhaps those that wait for their time."""
+    """Opens the halted markets, or else those that wait for their time."""
 
     only_halted: bool
 
@@ -184,6 +195,7 @@ Step = (
     | Out
     | Settle
     | Void
+    | Withdraw
     | Dispute
     | Halt
     | Open

@@ -45,11 +45,10 @@ ADVICE: Final = {
     Code.WITHDRAWAL_RATE_EXCEEDED: _TERMS,
     Code.MARKET_NOT_OPEN: _STATE,
     Code.MARKET_STATE_INVALID: _STATE,
-    Code.RESOLUTION_PENDING: "`quorumbook resolution propose` proposes a result "
-    "(instead of voiding, propose the same price for each outcome), "
-    "`quorumbook resolution show` shows the state",
+    Code.RESOLUTION_PENDING: "`quorumbook resolution show` shows the result that waits, and "
+    "`quorumbook todo` those that are signed",
     Code.RESOLUTION_DISPUTED: "`quorumbook resolution decide` ends a dispute",
-    Code.RESOLUTION_SUM_INVALID: "`quorumbook event resolve` settles all its markets together",
+    Code.RESOLUTION_SUM_INVALID: "`quorumbook result` settles all its markets together",
     Code.ROUND_INVALID: "`quorumbook resolution show` shows the current round",
     Code.OUTCOME_UNNAMED: "`quorumbook market name` sets its name",
     Code.PRICE_OFF_TICK: _MARKET,

@@ -20,11 +20,8 @@ from quorumbook.cluster.runtime.local.deployment import (
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
-from quorumbook.node.domain import since
 from quorumbook.node.domain.terms import Role
 
-RULES: Final = since.PROTECTION
-"""The first rules with protection and the roles of readers, stoppers and creators."""
 OTHER_OPERATORS: Final = ("operator-2", "operator-3")
 _ASK_SECONDS: Final = 0.1
 
@@ -37,17 +34,6 @@ async def protection_of(client: Client) -> ProtectionRecord:
 def is_staff(client: Client) -> bool:
     """Return whether an open client has the key of a member of staff."""
     return client.session.role == Role.STAFF
-
-
-async def has_rules(client: Client) -> bool:
-    """Return whether the rules in force have protection and the narrow roles."""
-    return (await client.queries.status(linearizable=True)).rules_version >= RULES
-
-
-async def require_rules(client: Client, what: str) -> None:
-    """Raise DeploymentError if the rules in force are too old for `what`."""
-    if not await has_rules(client):
-        raise DeploymentError(f"{what} needs rules {RULES}: run `quorumbook config rules {RULES}`")
 
 
 async def await_complete(client: Client) -> None:

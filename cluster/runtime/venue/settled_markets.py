@@ -12,7 +12,6 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import MarketState
-from quorumbook.node.domain.units import PRICE_SCALE
 
 _OF_SETTLED: Final = frozenset(
     {
@@ -34,19 +33,4 @@ async def for_market(client: Client, market: int, command: Awaitable[Reply]) -> 
             raise
         state = MarketState(found.state).name.lower()
         reason = f"market {market} is already {state}, at {price(found.price)}"
-        raise DeploymentError(f"rejected: {error.code.name}: {reason}") from error
-
-
-async def for_event(client: Client, event: int, command: Awaitable[Reply]) -> Reply:
-    """Await a command. Raises DeploymentError if it is rejected because the event is settled."""
-    try:
-        return await command
-    except RejectedError as error:
-        markets = await client.queries.markets(event) if error.code in _OF_SETTLED else []
-        if not markets or any(one.state not in RESOLVED for one in markets):
-            raise
-        winners = [one for one in markets if one.price == PRICE_SCALE]
-        result = "".join(f": market {one.number} ({one.name}) has won" for one in winners)
-        voided = all(one.state == MarketState.VOIDED for one in markets)
-        reason = f"event {event} is already {'voided' if voided else 'resolved'}{result}"
         raise DeploymentError(f"rejected: {error.code.name}: {reason}") from error

@@ -5,8 +5,6 @@ from collections.abc import Awaitable, Callable, Mapping
 from enum import IntEnum
 from typing import Final, NamedTuple
 
-from blake3 import blake3
-
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.formats.voted_commands import FIELDS
 from quorumbook.client.record_types.key_records import KeyRecord, VoteRecord
@@ -16,7 +14,9 @@ from quorumbook.node.domain import commands, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType
 from quorumbook.node.domain.event_results import listed_markets, winner_places
+from quorumbook.node.domain.event_steps import parts_of
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.vote_ids import id_of
 
 ID_MASK: Final = (1 << 63) - 1
 _PRICES: Final = frozenset({"price", "tick", "edge", "edge_tick", "reference", "band", "move"})
@@ -78,7 +78,7 @@ async def waiting_commands(client: Client) -> list[WaitingCommand]:
     found = []
     for (kind, body), votes in grouped.items():
         needed = max(quorum, int.from_bytes(body[:4], "little") if kind == commands.PROTECT else 0)
-        number = int.from_bytes(blake3(bytes([kind]) + body).digest(8)) & ID_MASK
+        number = id_of(kind, body)
         # A member of staff needs one other person, and counts for no quorum.
         missing = 1 if any(vote.key in staff for vote in votes) else max(1, needed - len(votes))
         found.append(WaitingCommand(id_text(number), describe(kind, body, keys), votes, missing))
@@ -90,6 +90,8 @@ def describe(kind: int, body: bytes, keys: Mapping[bytes, KeyRecord]) -> str:
     fields = [field[1:] for field in FIELDS if field[0] == kind]
     if kind == commands.SIGNATURES_REQUIRE:
         return "SIGNATURES_REQUIRE: every command must be signed from now on, permanently"
+    if kind == commands.EVENT_STEP:
+        return "; and ".join(describe(*part, keys) for part in parts_of(kind, body))
     if not fields:
         return f"command {kind}, which this version does not know: {body.hex()}"
     name = CommandType(kind).name

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import Final
+from typing import Final, override
 
 from quorumbook.client.history.database import (
     POSTGRESQL,
@@ -93,6 +93,22 @@ class CatalogueAccess:
         """Close the connections."""
         if self._database is not None:
             self._database.close()
+
+
+class OpenCatalogue(CatalogueAccess):
+    """The catalogue in a database that a service keeps open, and has migrated."""
+
+    def __init__(self, database: Database) -> None:
+        """Use `database`, which its owner closes."""
+        super().__init__("")
+        self._database = database
+
+    @override
+    def _read[T](
+        self, read: Callable[[Transaction, list[Key]], dict[Key, T]], keys: list[Key]
+    ) -> dict[Key, T]:
+        with self.prepare().transaction(read_only=True) as transaction:
+            return read(transaction, keys)
 
 
 def planned_entry(event: EventPlan, market: MarketPlan | None) -> Entry:

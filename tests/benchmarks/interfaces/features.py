@@ -158,11 +158,11 @@ FEATURES: Final = (
     _command("event halt {s.fresh_event}", SESSION + 2, _event()),
     _command("event close {s.fresh_event}", SESSION + 2, _event()),
     _command(
-        "event propose {s.fresh_event} none",
+        "result {s.fresh_event} none --evidence Seen.",
         SESSION + 4,
         _event(is_exclusive=False, is_closed=True),
     ),
-    _command("event void {s.fresh_event}", SESSION + 4, _event(is_closed=True)),
+    _command("result {s.fresh_event} --void --evidence Off.", SESSION + 4, _event(is_closed=True)),
     Feature(
         "command result",
         SESSION + 4,

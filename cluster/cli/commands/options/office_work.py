@@ -18,6 +18,8 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError, wants_jso
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.clients import cluster_id_of
 from quorumbook.config import ConfigError
+from quorumbook.node.domain import commands
+from quorumbook.node.domain.terms import MarketState
 
 if TYPE_CHECKING:
     from quorumbook.cluster.services.markets.life.actions import Action
@@ -55,8 +57,10 @@ def at_office[T](data: Path, work: Callable[[Office], Awaitable[T]], *, sends: b
     return (trade if sends else read)(data, with_office)
 
 
-def act(data: Path, plan: Callable[[Office], Awaitable[Action]], question: str = "") -> Result:
-    """Plan an action, show it, ask `question` in a terminal, and sign it."""
+def act(
+    data: Path, plan: Callable[[Office], Awaitable[Action]], question: str = "", **fields: object
+) -> Result:
+    """Plan an action, show it, ask `question` in a terminal, and sign it. JSON adds `fields`."""
     from quorumbook.cluster.services.markets.life.reviews import review
     from quorumbook.cluster.services.markets.life.signing import sign
 
@@ -66,7 +70,7 @@ def act(data: Path, plan: Callable[[Office], Awaitable[Action]], question: str =
 
     action, found = at_office(data, prepare)
     if not action.commands:
-        return Result({"executed": False}, "nothing is left to do: it is so already")
+        return Result({"executed": False, **fields}, "nothing is left to do: it is so already")
     lines = found.summary(currency())
     if question and is_asking():
         print_lines(*lines, *found.rules, err=True)
@@ -83,7 +87,19 @@ def act(data: Path, plan: Callable[[Office], Awaitable[Action]], question: str =
         )
     until = f"the result is final at {at_text(signed.final_at_ns)}, unless somebody disputes it"
     record = {"executed": True, **review_dict(found), "final_at_ns": signed.final_at_ns or None}
-    return Result(record, *lines, until if signed.final_at_ns else "done")
+    return Result(record | fields, *lines, until if signed.final_at_ns else "done")
+
+
+async def require_right_opening(office: Office, market: int) -> None:
+    """Raise RefusedError if a market is halted for a result beside it, such as its match's."""
+    from quorumbook.cluster.services.markets.life.actions import Action, about_market
+    from quorumbook.cluster.services.markets.life.reviews import Reviewer
+    from quorumbook.cluster.services.markets.life.signing import require_still_right
+
+    found = await office.queries.market(market)
+    if found and found.state == MarketState.HALTED:
+        action = Action((about_market(commands.MARKET_OPEN, market),))
+        await require_still_right(office, Reviewer(office), action)
 
 
 def review_dict(found: Review) -> dict[str, object]:

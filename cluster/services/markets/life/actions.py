@@ -1,21 +1,22 @@
 """An action is all that one person signs at once: commands, and the texts behind their hashes."""
 
-from collections.abc import Callable, Iterable
+import re
+import unicodedata
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from blake3 import blake3
 
 from quorumbook.client.record_types.key_records import VoteRecord
-from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.parsing.joiners import without_joiners
-from quorumbook.cluster.runtime.venue.results import void_prices_of
 from quorumbook.cluster.runtime.venue.votes import ID_MASK, fields_of, id_text, number_in
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question
 from quorumbook.node.domain import commands
-from quorumbook.node.domain.event_results import listed_markets, winner_places
-from quorumbook.node.domain.terms import MarketState, PauseScope, Scope
+from quorumbook.node.domain.event_results import event_prices, listed_markets, winner_places
+from quorumbook.node.domain.event_steps import parts_of
+from quorumbook.node.domain.terms import PauseScope, Scope
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.protocol.command_frames import CommandFrames
 
@@ -43,6 +44,11 @@ class Command(NamedTuple):
         return cls(vote.command, vote.body[: vote.length])
 
     @property
+    def parts(self) -> list[Command]:
+        """The commands of an EVENT_STEP, or else only itself."""
+        return [Command(kind, body) for kind, body in parts_of(self.kind, self.body)]
+
+    @property
     def fields(self) -> dict[str, bytes]:
         """The bytes of each field, by name."""
         return fields_of(self.kind, self.body)
@@ -67,6 +73,12 @@ class Command(NamedTuple):
     @property
     def _pauses_event(self) -> bool:
         return self.kind == commands.PAUSE and self.number("scope") == PauseScope.EVENT
+
+    def is_about(self, question: Question) -> bool:
+        """Return whether it names an event, or one of its markets."""
+        if self.is_about_market:
+            return self.market in question.markets
+        return self.number("subject" if self._pauses_event else "event") == question.number
 
     async def event(self, office: Office) -> int:
         """Return the event that it is about, or 0."""
@@ -93,14 +105,18 @@ class Command(NamedTuple):
         places = set(winner_places(self.fields["winners"]))
         if seen != (len(numbers), max(numbers, default=0)) or max(places, default=0) >= seen[0]:
             return {}
-        if self.number("voids"):
-            return void_prices_of(question.event, question.unsettled)
-        return {number: PRICE_SCALE * (place in places) for place, number in enumerate(numbers)}
+        event, are_named = question.event, [bool(market.name) for market in question.unsettled]
+        voids, bits = self.number("voids") == 1, self.fields["winners"]
+        prices = event_prices(bool(event.exclusive), event.price_sum, are_named, voids, bits)
+        return dict(zip(numbers, prices, strict=True))
 
-    @property
-    def withdrawn(self) -> list[int]:
-        """The outcomes whose elimination it takes back."""
-        return listed_markets(self.fields.get("withdrawn", b""))
+    def withdrawn(self, question: Question) -> list[int]:
+        """Return the markets whose result it takes back, if they have one."""
+        if self.kind != commands.RESULTS_WITHDRAW:
+            listed = listed_markets(self.fields.get("withdrawn", b""))
+        elif not (listed := listed_markets(self.fields["markets"])):
+            return [market.number for market in question.unsettled]
+        return [number for number in listed if number in question.markets]
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,11 +125,20 @@ class Action:
 
     commands: tuple[Command, ...]
     precautions: tuple[Command, ...] = ()
-    """The halts and disputes that one person sends at once, if the commands will have to wait."""
+    """The halts and disputes that take effect at once, if the commands will have to wait."""
     evidence: str = ""
     """Of a result or a dispute. The first person has the text, and the second reads it back."""
     note: str = ""
     has_staff_vote: bool = False
+    is_guarded: bool = False
+    """Whether the engine takes the precautions with the vote. Under rules 9, the signer must."""
+    is_waiting: bool = False
+    """Whether somebody else has signed it, and this person would confirm it."""
+
+    @property
+    def parts(self) -> list[Command]:
+        """Its commands, with those of an EVENT_STEP in its place."""
+        return [part for command in self.commands for part in command.parts]
 
     @property
     def id(self) -> str:
@@ -127,17 +152,18 @@ def about_market(kind: int, market: int) -> Command:
     return Command.of(lambda frames: frames.lifecycle(kind, market, 0))
 
 
-def halts(markets: Iterable[MarketRecord]) -> list[Command]:
-    """Return the commands that halt those of some markets that are open."""
-    trading = [market.number for market in markets if market.state == MarketState.OPEN]
-    return [about_market(commands.MARKET_HALT, number) for number in trading]
-
-
 def plain_text(text: str, what: str) -> str:
-    """Return a text that people will read, without the space around it. Raises RefusedError."""
-    text = text.replace("\r\n", "\n").strip()
+    """Return a text that people will read, without the space around it. Raises RefusedError.
+
+    Pasted text has tabs and the many kinds of spaces, which become ordinary ones.
+    """
+    text = re.sub(r"[^\S\n]", " ", "\n".join(text.splitlines())).strip()
     if not text:
         raise RefusedError(f"{what} is missing")
-    if len(text) > TEXT_MAX or not without_joiners(text).replace("\n", " ").isprintable():
-        raise RefusedError(f"{what} is plain text of up to {TEXT_MAX:,} characters")
+    if len(text) > TEXT_MAX:
+        raise RefusedError(f"{what} has {len(text):,} characters, and may have {TEXT_MAX:,}")
+    for character in without_joiners(text).replace("\n", " "):
+        if not character.isprintable():
+            name = f"U+{ord(character):04X} {unicodedata.name(character, '')}".strip()
+            raise RefusedError(f"{what} has the invisible character {name}: remove it")
     return text

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import together
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.titles import name_key
@@ -15,49 +16,85 @@ from quorumbook.cluster.services.markets.life.actions import (
     Action,
     Command,
     about_market,
-    halts,
     plain_text,
 )
+from quorumbook.cluster.services.markets.life.contradictions import (
+    reopened,
+    require_consistent,
+)
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
-from quorumbook.cluster.services.markets.life.questions import Question, read_family
-from quorumbook.cluster.services.markets.life.results import chosen_markets, pending_results
+from quorumbook.cluster.services.markets.life.questions import Question, chosen_markets, read_family
+from quorumbook.cluster.services.markets.life.situations import halts_by_market, read_for_step
 from quorumbook.cluster.services.markets.maker.log_terms import require_budget, starting_prices
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.terms import MarketState
-from quorumbook.node.domain.units import MAX_PRICE, MAX_SUPPLY, MIN_PRICE
+from quorumbook.node.domain.units import MAX_PRICE, MAX_SUPPLY, MIN_PRICE, PRICE_SCALE
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 
 async def plan_halt(office: Office, event: int, markets: Sequence[str] = ()) -> Action:
-    """Halt trading in all markets, or in some. Orders stay. One person may."""
-    chosen = chosen_markets(await read_family(office, event), markets)
-    found = [member.markets[number] for member, numbers in chosen for number in numbers]
-    return Action(tuple(halts(found)))
-
-
-async def plan_opening(office: Office, event: int, *, only_halted: bool = False) -> Action:
-    """Open the markets that wait for their time, and the halted ones, which takes two people."""
-    found = []
-    for question in await read_family(office, event):
-        found += [
-            about_market(commands.MARKET_OPEN, market.number)
-            for market in question.alive
-            if market.state == MarketState.CREATED and market.name and not only_halted
-        ]
-        halted = {market.number for market in question.alive if market.state == MarketState.HALTED}
-        if halted - (await pending_results(office, halted)).keys():
-            found.append(Command.of(partial(CommandFrames.event_reopen, event=question.number)))
+    """Halt all markets, or some, until somebody opens them. Orders stay. One person may."""
+    has_steps, family = await together(office.has_steps(), read_family(office, event))
+    found: list[Command] = []
+    for member, numbers in chosen_markets(family, markets):
+        alive = [market for market in member.alive if market.number in numbers]
+        if not has_steps:
+            found += halts_by_market(alive)
+        elif alive:
+            write = partial(CommandFrames.event_halt, event=member.number)
+            chosen = [market.number for market in alive] if markets else [0]
+            found += [Command.of(partial(write, market=number)) for number in chosen]
     return Action(tuple(found))
 
 
-async def plan_close(office: Office, event: int) -> Action:
-    """End trading for good, before the result is known."""
-    family = [member for member in await read_family(office, event) if member.alive]
-    return Action(
-        tuple(_closing(member) for member in family),
-        tuple(halts(market for member in family for market in member.alive)),
+async def plan_opening(office: Office, event: int, *, only_halted: bool | None = None) -> Action:
+    """End a halt, which takes two people, or open the markets that wait for their time.
+
+    Without `only_halted`, it ends a halt if there is one. Markets with a result stay halted.
+    """
+    situation, family = await read_for_step(office, event)
+    halted = [
+        market.number
+        for member in family
+        for market in member.alive
+        if market.state == MarketState.HALTED and market.number not in situation.pending
+    ]
+    if only_halted is False or (only_halted is None and not halted):
+        new = [
+            market.number
+            for member in family
+            for market in member.alive
+            if market.state == MarketState.CREATED and market.name
+        ]
+        action = Action(tuple(about_market(commands.MARKET_OPEN, number) for number in new))
+        await require_consistent(office, situation, action)
+        return action
+    opened = [member for member in family if reopened(situation, member)]
+    if halted and not opened:
+        raise RefusedError(
+            f"the result of {situation.names(halted)} is signed or proposed: withdraw it first"
+        )
+    action = situation.action(
+        [Command.of(partial(CommandFrames.event_reopen, event=member.number)) for member in opened]
     )
+    await require_consistent(office, situation, action)
+    return action
+
+
+async def plan_close(office: Office, event: int, markets: Sequence[str] = ()) -> Action:
+    """End trading for good, before the result is known. Each of some markets is a vote."""
+    situation, family = await read_for_step(office, event)
+    alive = [
+        market
+        for member, numbers in chosen_markets(family, markets)
+        for market in member.alive
+        if market.number in numbers
+    ]
+    if markets:
+        return Action(tuple(about_market(commands.MARKET_CLOSE, market.number) for market in alive))
+    closings = [_closing(member) for member in family if member.alive]
+    return situation.action(closings, halts_by_market(alive))
 
 
 async def plan_note(office: Office, event: int, text: str, market: str = "") -> Action:
@@ -67,12 +104,12 @@ async def plan_note(office: Office, event: int, text: str, market: str = "") -> 
     it. The first person halts them already, because the text waits in the catalogue meanwhile.
     """
     text, found, affected = plain_text(text, "the note"), [], []
-    family = await read_family(office, event)
+    situation, family = await read_for_step(office, event)
     for question, numbers in chosen_markets(family, [market] if market else []):
         found.append(_note(question.number, numbers[0] if market else 0, text))
         pool = question.markets if question.event.exclusive else numbers
         affected += [question.markets[number] for number in pool]
-    return Action(tuple(found), tuple(halts(affected)), note=text)
+    return situation.action(found, halts_by_market(affected), note=text)
 
 
 async def plan_postponement(
@@ -81,8 +118,8 @@ async def plan_postponement(
     """Move the start of a match, its close, or both. Without `closes_ns`, the close moves along."""
     if not starts_ns and not closes_ns:
         raise RefusedError("give the new start, or the new close")
-    family = [member for member in await read_family(office, event) if member.alive]
-    if not family:
+    situation, family = await read_for_step(office, event)
+    if not (family := [member for member in family if member.alive]):
         raise RefusedError(f"event {event} has closed, and never trades again: list it anew")
     now_ns = (await office.queries.status(linearizable=True)).stamp_ns
     found = []
@@ -94,7 +131,9 @@ async def plan_postponement(
         if 0 < closes <= starts:
             raise RefusedError(f"it would close at {at_text(closes)}: give a close after the start")
         found.append(_moving(question, closes, starts))
-    return Action(tuple(found))
+    action = situation.action(found)
+    await require_consistent(office, situation, action)
+    return action
 
 
 async def plan_late_team(office: Office, event: int, name: str) -> Action:
@@ -119,10 +158,15 @@ async def plan_funding(
     """Let the exchange's maker quote where it has no terms yet. One person may.
 
     It may lose `liquidity` in each market. It starts at the price that `prices` has for a market's
-    name, or else at the last one. Neither can be changed later.
+    name or for one of its sides, or else at the last one. Neither can be changed later.
     """
     question, *_ = await read_family(office, event)
-    given = {question.side_called(name).market: price for name, price in (prices or {}).items()}
+    given: dict[int, int] = {}
+    for name, price in (prices or {}).items():
+        market, is_yes = question.side_called(name)
+        of_yes = price if is_yes else PRICE_SCALE - price
+        if given.setdefault(market, of_yes) != of_yes:
+            raise RefusedError(f"the prices for {question.name(market)} must add up to 1")
     if not 0 < liquidity <= MAX_SUPPLY:
         raise RefusedError("the liquidity must be above 0")
     if not all(MIN_PRICE <= price <= MAX_PRICE for price in given.values()):

@@ -6,17 +6,20 @@ It reads no account and no archived market, and asks further only about markets 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
+from functools import partial
 from typing import Final, NamedTuple
 
-from quorumbook.client.pipelining import together
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.record_types.staff_records import FundingRecord
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.results import proposed_price
+from quorumbook.cluster.services.markets.life.contradictions import match_results
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.cluster.services.markets.life.people import people_of
 from quorumbook.cluster.services.markets.life.questions import Question, question_of
+from quorumbook.cluster.services.markets.life.situations import read_situation
 from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
 from quorumbook.cluster.services.markets.maker.funding import EXCLUSIVE_FACTOR, SINGLE_FACTOR
 from quorumbook.cluster.services.markets.model import HOUR_NS
@@ -113,13 +116,15 @@ async def needs(office: Office) -> list[Need]:
         if action.event in questions
     ]
     # Whoever has signed a result has dealt with its event for now.
-    signed = {action.event for action in actions}
-    found += [
+    signed = {part.number("event") for action in actions for part in action.action.parts}
+    signed |= {action.event for action in actions}
+    others = [
         need
         for number, question in questions.items()
         for need in _needs_of(question, facts)
         if number not in signed or need.kind is NeedKind.DISPUTED
     ]
+    found += await each(partial(_after_match, office), others)
     found += await _cash_need(office, markets, events, fundings)
     return sorted(found, key=lambda need: list(NeedKind).index(need.kind))
 
@@ -175,7 +180,7 @@ def _needs_of(question: Question, facts: _Facts) -> Iterator[Need]:
         text = f"the result of {names} is disputed, or its key is stopped"
         goes_on = bool(question.event.exclusive and question.alive)
         yield need(NeedKind.DISPUTED, text, disputed)._replace(
-            has_eliminations=goes_on and not any(pending[number].price for number in disputed)
+            has_eliminations=goes_on and not any(found.price for found in pending.values())
         )
     if question.event.exclusive and any(found.price for found in pending.values()):
         return  # The winner settles the other outcomes.
@@ -193,6 +198,14 @@ def _needs_of(question: Question, facts: _Facts) -> Iterator[Need]:
         yield need(NeedKind.HALTED, f"{len(halted)} of its markets are halted", halted)
     if paused := [key for key in states if states[key] == MarketState.OPEN and key in facts.paused]:
         yield need(NeedKind.MAKER_PAUSED, "it trades, and the maker is kept out", paused)
+
+
+async def _after_match(office: Office, need: Need) -> Need:
+    """Return a need. Markets that were halted at the end of their match need a result instead."""
+    if need.kind is NeedKind.HALTED and match_results(await read_situation(office, need.event)):
+        text = f"its match is over, and {len(need.markets)} of its markets have no result"
+        return need._replace(kind=NeedKind.PAST_END, text=text)
+    return need
 
 
 def _feed_wait_ns(question: Question, market: int) -> int | None:

@@ -7,10 +7,12 @@ from typing import Final
 from quorumbook.client import Client, ClientError
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.pipelining import each
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Subjects
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.roles import is_staff, protection_of
+from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain import since
 
@@ -65,13 +67,16 @@ class Office:
         """Return whether this person's results wait for somebody else."""
         return self.is_staff or bool((await protection_of(self.client)).operators)
 
-    async def require_rules(self) -> None:
-        """Raise RefusedError under rules that lack the commands for whole events."""
-        if (await self.queries.status(linearizable=True)).rules_version < since.STAFF:
-            raise RefusedError(
-                f"this needs rules {since.STAFF}, which `quorumbook upgrade` switches to. Until "
-                "then, use `quorumbook market` and `quorumbook event propose`"
-            )
+    async def has_steps(self) -> bool:
+        """Return whether rules 10 apply, and not rules 9. Raises RefusedError under older ones."""
+        rules = (await self.queries.status(linearizable=True)).rules_version
+        if rules < OLDEST_RULES:
+            raise RefusedError(f"this needs rules {OLDEST_RULES}: run `quorumbook upgrade`")
+        return rules >= since.SIGNED_RESULTS_HALT
+
+    async def votes(self) -> list[VoteRecord]:
+        """Return the votes that wait. Staff see only those about their events."""
+        return await (self.queries.staff_votes() if self.is_staff else self.queries.votes())
 
     def subjects(self, events: Iterable[EventRecord], markets: Iterable[MarketRecord]) -> Subjects:
         """Return what identifies these events and markets in the catalogue."""

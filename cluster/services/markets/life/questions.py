@@ -4,7 +4,7 @@ A thief on a web server can write the catalogue. So names come from the log, and
 only if the log has their hash.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final, NamedTuple
@@ -25,6 +25,7 @@ from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.parsing.titles import is_called, log_name, name_key
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.series import is_period
+from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain.terms import MarketState
 
 NOT_CONFIRMED: Final = "NOT CONFIRMED BY THE LOG"
@@ -79,19 +80,32 @@ class Question:
 
     def title_of(self, market: int) -> str:
         """Return a market's name in the log, or what that stands for in a match."""
-        outcome = self._outcome(market)
+        outcome = self.outcome_in(market)
         if outcome and self.teams:
             return match_title(*self.teams, outcome)
         return self.markets[market].name
 
     def sides_of(self, market: int) -> tuple[str, ...]:
         """Return the names of YES and NO, if the log confirms that they are teams or lines."""
-        outcome = self._outcome(market)
+        outcome = self.outcome_in(market)
         return match_sides(*self.teams, outcome) if outcome and self.teams else ()
+
+    def outcome_in(self, market: int) -> str:
+        """Return what a market of a feed's match is about, such as "draw"; "" for other markets."""
+        found = MATCH_MARKET.fullmatch(self.markets[market].name)
+        return found["outcome"] if found else ""
+
+    @property
+    def pays_half_in_draw(self) -> bool:
+        """Whether its rules say that a draw pays 0.50 to both sides of a match."""
+        texts = [self.text("market", number, "rules") for number in self.markets]
+        return any(
+            HALF_IN_DRAW in text for text in (*texts, self.text("event", self.number, "rules"))
+        )
 
     def line_in(self, market: int) -> Line | None:
         """Return the spread, total or map that a market is about."""
-        return line_of(self._outcome(market))
+        return line_of(self.outcome_in(market))
 
     def name(self, market: int) -> str:
         """Return a market for a sentence. Texts are quoted, so that none passes for our words."""
@@ -152,15 +166,11 @@ class Question:
                 calls = f"the catalogue calls {kind} {number} {title!r}, not {name!r}"
                 yield f"{NOT_CONFIRMED}: {calls}"
 
-    def _outcome(self, market: int) -> str:
-        found = MATCH_MARKET.fullmatch(self.markets[market].name)
-        return found["outcome"] if found else ""
-
     def _described(self, market: int) -> str:
         if sides := self.sides_of(market):
             return f"{market} (YES is {sides[0]}, NO is {sides[1]})"
         title = self.title_of(market) or "placeholder"
-        is_between_teams = self._outcome(market) == "both"
+        is_between_teams = self.outcome_in(market) == "both"
         return f"{market} ({title}{'; YES is the home team' * is_between_teams})"
 
 
@@ -189,26 +199,60 @@ async def read_question(office: Office, event: int) -> Question:
     return question
 
 
-async def read_family(office: Office, event: int) -> list[Question]:
-    """Return an event and, for a match, its lines, as far as they lack a final result.
+async def read_match(office: Office, event: int) -> list[Question]:
+    """Return an event alone, or a match's winner and then its lines, from the number of either."""
+    question = await read_question(office, event)
+    other = await _find_other_half(office, question.event)
+    match = [question, *([await read_question(office, other.number)] if other else [])]
+    return sorted(match, key=lambda member: member.is_lines)
+
+
+async def _find_other_half(office: Office, event: EventRecord) -> EventRecord | None:
+    """Return the lines of a winner's event, or the reverse. Staff and operators share no match."""
+    is_lines = event.name.endswith(LINES_SUFFIX)
+    key = name_key(family_name(event) if is_lines else event.name + LINES_SUFFIX)
+    # `staff_events` lacks an event that is paid and archived, but its key tells who has listed it.
+    own, of_staff, of_operators = await together(
+        office.queries.event_by_key(name_key(event.name), of_staff=True),
+        office.queries.event_by_key(key, of_staff=True),
+        office.queries.event_by_key(key, of_staff=False),
+    )
+    return of_staff if own and own.number == event.number else of_operators
+
+
+async def steps_cover(office: Office, event: int, match: Sequence[Question]) -> list[Question]:
+    """Return the events of a match that lack a final result. The lines' number means only those.
 
     Raises RefusedError if nothing is left, or if this person may not act there.
     """
-    _, question = await together(office.require_rules(), read_question(office, event))
-    lines = await find_lines(office, question.event)
-    family = [question, *([await read_question(office, lines.number)] if lines else [])]
-    if not any(member.unsettled for member in family):
-        reason = "is resolved, and that is final" if question.markets else "has no markets"
+    named = next(member for member in match if member.number == event)
+    covered = [member for member in ([named] if named.is_lines else match) if member.unsettled]
+    if not covered:
+        reason = "is resolved, and that is final" if named.markets else "has no markets"
         raise RefusedError(f"event {event} {reason}")
-    if office.is_staff and event not in await office.queries.staff_events():
+    if office.is_staff and covered[0].number not in await office.queries.staff_events():
         raise RefusedError(f"staff have not listed event {event}, so only operators act there")
-    return [member for member in family if member.unsettled]
+    return covered
 
 
-async def find_lines(office: Office, event: EventRecord) -> EventRecord | None:
-    """Return the event with a match's lines. Staff and operators never share a match."""
-    of_staff = event.number in await office.queries.staff_events()
-    return await office.queries.event_by_key(name_key(event.name + LINES_SUFFIX), of_staff=of_staff)
+async def read_family(office: Office, event: int) -> list[Question]:
+    """Return the events that a step covers, for a plan that no result or vote can affect."""
+    _, match = await together(office.has_steps(), read_match(office, event))
+    return await steps_cover(office, event, match)
+
+
+def chosen_markets(
+    family: Sequence[Question], texts: Sequence[str]
+) -> list[tuple[Question, list[int]]]:
+    """Return the unsettled markets that texts name in each event; without texts, all of them."""
+    if not texts:
+        return [(member, [market.number for market in member.unsettled]) for member in family]
+    named: dict[int, list[str]] = {member.number: [] for member in family}
+    for text in texts:
+        owner = next((member for member in family if member.sides_called(text)), family[0])
+        named[owner.number].append(text)
+    chosen = [(member, member.markets_called(named[member.number])) for member in family]
+    return [(member, numbers) for member, numbers in chosen if numbers]
 
 
 def family_name(event: EventRecord) -> str:

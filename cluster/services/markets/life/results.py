@@ -1,18 +1,32 @@
-"""Plans results: a winner, an elimination, a void, a dispute. A correction is another result.
+"""Plans every result: a winner, an elimination, a void, a dispute and a withdrawal.
 
-Each plan only reads. It raises RefusedError for a request that does not fit the event.
+A correction is another result. Each plan only reads, and sees the whole event or match. It raises
+RefusedError for a request that does not fit that.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from typing import Final
 
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
-from quorumbook.cluster.runtime.venue.results import proposed_price, void_prices_of
-from quorumbook.cluster.services.markets.life.actions import Action, Command, halts, plain_text
-from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
-from quorumbook.cluster.services.markets.life.questions import Question, read_family
+from quorumbook.cluster.services.markets.life.actions import Action, Command, plain_text
+from quorumbook.cluster.services.markets.life.contradictions import (
+    final_lines,
+    fits_score,
+    line_price,
+    require_consistent,
+    score_lines,
+    standing_results,
+)
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.questions import Question, chosen_markets, read_family
+from quorumbook.cluster.services.markets.life.situations import (
+    Situation,
+    halts_by_market,
+    pending_results,
+    read_for_step,
+)
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain.event_results import (
     LISTED_SIZE,
@@ -20,122 +34,145 @@ from quorumbook.node.domain.event_results import (
     market_list,
     winner_bits,
 )
+from quorumbook.node.domain.identifiers import EVIDENCE_SIZE
 from quorumbook.node.domain.terms import ResolutionStage
 from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.protocol.command_frames import CommandFrames
 
 _LISTED_MAX: Final = LISTED_SIZE // 4
 _WITHDRAWN_MAX: Final = WITHDRAWN_SIZE // 4
 
 
 class _Draft:
-    """Collects the commands of one action."""
+    """Collects the commands of one action. Only a moderator may give no evidence, with None."""
 
-    def __init__(self, office: Office, evidence: str) -> None:
-        self._office = office
-        self._evidence = plain_text(evidence, "the evidence")
-        self._digest = evidence_hash(self._evidence)
-        self._commands: list[Command] = []
-        self._precautions: list[Command] = []
+    def __init__(self, office: Office, situation: Situation, evidence: str | None) -> None:
+        self._office, self._situation = office, situation
+        self._evidence = "" if evidence is None else plain_text(evidence, "the evidence")
+        self.digest = evidence_hash(self._evidence) if self._evidence else bytes(EVIDENCE_SIZE)
+        self._parts: list[Command] = []
+        self._changed: dict[int, int | None] = {}
+        """The new price of each market that the commands name; None if its result is withdrawn."""
+        self.prices: dict[int, int] = {}
+        """All that was asked for, also what is proposed already."""
 
-    def action(self) -> Action:
-        return Action(tuple(self._commands), tuple(self._precautions), self._evidence)
-
-    async def give_all(self, question: Question, winners: set[int] | None) -> None:
+    def give_all(self, question: Question, winners: set[int] | None) -> None:
         """Give every unsettled market its result. Without `winners`, the event is void."""
-        numbers = [market.number for market in question.unsettled]
-        prices = void_prices_of(question.event, question.unsettled)
-        if winners is not None:
-            prices = {number: PRICE_SCALE * (number in winners) for number in numbers}
-        pending = await pending_results(self._office, numbers)
+        situation, numbers = self._situation, [market.number for market in question.unsettled]
+        marked = winners
+        if marked is None:  # Rules 9 cannot leave anybody out, so such a void is refused below.
+            marked = {*situation.eliminated(question)} if situation.has_steps else set()
+        bits = winner_bits([place for place, number in enumerate(numbers) if number in marked])
+        seen = (question.number, numbers[-1], len(numbers), int(winners is None))
+        command = Command.of(lambda frames: frames.event_propose(*seen, self.digest, bits))
+        prices = command.prices(question)
         # The winner of an exclusive event settles the others, which need no proposal.
         is_implied = question.event.exclusive and winners is not None
         needed = {
             number: price
             for number, price in prices.items()
-            if price or number in pending or not is_implied
+            if price or number in situation.pending or not is_implied
         }
-        if not _missing(needed, pending):
-            return
-        places = [place for place, number in enumerate(numbers) if number in (winners or ())]
-        seen = (question.number, numbers[-1], len(numbers), int(winners is None))
-        self._commands.append(
-            Command.of(
-                lambda frames: frames.event_propose(*seen, self._digest, winner_bits(places))
-            )
-        )
-        await self._stop(question, prices, pending)
+        self.prices |= prices
+        if self._missing(needed):
+            self.add(command, prices)
 
-    async def give_some(
+    def give_some(
         self, question: Question, markets: Iterable[int], price: int, back: Sequence[int] = ()
     ) -> None:
         """Give some markets a price, and take back the elimination of those that are `back`."""
         prices = dict.fromkeys(markets, price)
-        pending = await pending_results(self._office, [*prices, *back])
-        for number in back:
-            if proposed_price(pending.get(number)) != 0:
-                raise RefusedError(f"{question.name(number)} is not eliminated")
-        missing = _missing(prices, pending)
+        missing = self._missing(prices)
         if len(missing) > _LISTED_MAX or len(back) > _WITHDRAWN_MAX:
             raise RefusedError(
                 f"one action gives up to {_LISTED_MAX} markets a result, and takes back up to "
                 f"{_WITHDRAWN_MAX}"
             )
-        if not missing and not back:
-            return
+        self.prices |= prices
         lists = market_list(missing, LISTED_SIZE), market_list(list(back), WITHDRAWN_SIZE)
-        self._commands.append(
-            Command.of(
-                lambda frames: frames.markets_propose(question.number, price, self._digest, *lists)
-            )
-        )
-        await self._stop(question, prices | dict.fromkeys(back, PRICE_SCALE), pending)
+        if missing or back:
+            fields = (question.number, price, self.digest, *lists)
+            command = Command.of(lambda frames: frames.markets_propose(*fields))
+            self.add(command, {**dict.fromkeys(missing, price), **dict.fromkeys(back)})
 
-    async def _stop(
-        self, question: Question, prices: Mapping[int, int], pending: Mapping[int, ResolutionRecord]
-    ) -> None:
+    def add(self, command: Command, changed: Mapping[int, int | None]) -> None:
+        """Add a command that changes the results of some markets."""
+        self._parts.append(command)
+        self._changed |= changed
+
+    async def action(self, *, has_score: bool = False) -> Action:
+        """Return the action. If it shows that a match is over, it also halts the rest of that."""
+        situation, parts = self._situation, [*self._parts]
+        main = situation.main
+        has_winner = main and main.unsettled and self._covers(main)
+        lines = situation.lines
+        if parts and lines and (has_score or has_winner or final_lines(lines, self.prices)):
+            for member in situation.match:
+                if not self._covers(member):
+                    parts += situation.halts(member)
+        action = situation.action(parts, await self._precautions(), evidence=self._evidence)
+        await require_consistent(self._office, situation, action)
+        return action
+
+    def _covers(self, question: Question) -> bool:
+        return all(market.number in self.prices for market in question.unsettled)
+
+    def _missing(self, prices: Mapping[int, int]) -> list[int]:
+        """Return the markets for which that price is not proposed, or is disputed."""
+        standing = self._situation.undisputed
+        return [number for number, price in prices.items() if standing.get(number) != price]
+
+    async def _precautions(self) -> list[Command]:
         """Keep wrong results from being paid, and a known result from being traded on."""
-        wrong = [found for number, found in pending.items() if found.price != prices[number]]
+        situation, changed = self._situation, self._changed
+        wrong = [
+            found
+            for number, found in situation.pending.items()
+            if changed.get(number, found.price) != found.price
+        ]
         # Whoever corrects a result of staff leaves their dispute to them; resolvers lose theirs.
-        takes_over = question.number not in await self._office.queries.staff_events()
-        self._precautions += disputes(wrong, self._digest, takes_over=takes_over)
-        self._precautions += halts(question.markets[number] for number in prices)
+        of_staff = await self._office.queries.staff_events() if wrong else set()
+        takes_over = not any(member.number in of_staff for member in situation.match)
+        unknown = [number for number in changed if number not in situation.pending]
+        markets = [situation.question_of(number).markets[number] for number in unknown]
+        return [*disputes(wrong, self.digest, takes_over=takes_over), *halts_by_market(markets)]
 
 
 async def plan_winner(
     office: Office,
     event: int,
     winners: Sequence[str],
-    evidence: str,
+    evidence: str | None,
     score: tuple[int, int] | None = None,
     line_answers: Mapping[int, bool] | None = None,
 ) -> Action:
-    """Close an event, and name its winners by title, team or number. All other markets lose.
+    """Name the winners of an event by title, team or number. All other markets lose.
 
     An independent event may have several winners, or `none`; a single market takes `yes` or `no`.
     The lines of a match get a result from the home and away team's `score`, if `winners` has one
-    of their sides, or if `line_answers` says by market whether YES has won. Other lines stay.
+    of their sides, or if `line_answers` says by market whether YES has won. Others are halted.
     """
-    draft, words = _Draft(office, evidence), list(winners)
-    family = await read_family(office, event)
+    situation, family = await read_for_step(office, event)
+    draft, words = _Draft(office, situation, evidence), list(winners)
     main = next((member for member in family if not member.is_lines), None)
     lines = next((member for member in family if member.is_lines), None)
+    if not winners and not score and not line_answers:
+        raise RefusedError("name the winner")
     if score and not lines:
         raise RefusedError(f"event {event} has no open lines, so it needs no score")
     if line_answers and not lines:
         raise RefusedError(f"event {event} has no open lines")
+    of_lines = [word for word in words if lines and (not main or lines.sides_called(word))]
+    if main and (words := [word for word in words if word not in of_lines]):
+        is_draw = main.pays_half_in_draw and " ".join(words).casefold() == "draw"
+        draft.give_all(main, None if is_draw else winners_in(main, words))
     if lines:
-        of_lines = [word for word in words if not main or lines.sides_called(word)]
-        words = [word for word in words if word not in of_lines]
         prices = _line_prices(lines, of_lines, score, line_answers or {})
         for price in (PRICE_SCALE, 0):
-            await draft.give_some(lines, [key for key in prices if prices[key] == price], price)
-    if main and words:
-        chosen = winners_in(main, words)
-        _require_fitting_score(main, chosen, score)
-        await draft.give_all(main, chosen)
-    elif not winners and not score and not line_answers:
-        raise RefusedError("name the winner")
-    return draft.action()
+            draft.give_some(lines, [key for key in prices if prices[key] == price], price)
+    if score:
+        await _require_fitting_score(office, situation, draft.prices, score)
+    return await draft.action(has_score=bool(score))
 
 
 async def plan_elimination(
@@ -145,28 +182,34 @@ async def plan_elimination(
 
     Those that are `back` lose an elimination that is not final yet, and trade again.
     """
-    draft, (question, *_) = _Draft(office, evidence), await read_family(office, event)
+    situation, (question, *_) = await read_for_step(office, event)
+    draft, pending = _Draft(office, situation, evidence), situation.pending
     leaving, returning = question.markets_called(out), question.markets_called(back)
-    if any(question.sides_of(number) for number in leaving):
+    if any(question.outcome_in(number) for number in leaving):
         raise RefusedError("a match has no eliminations: name its winner")
     if not leaving and not returning:
         raise RefusedError("name the outcome that is out")
-    if question.event.exclusive:
-        named = [market.number for market in question.unsettled if market.name]
-        gone = {*leaving, *await pending_results(office, named)} - {*returning}
-        if len({*named} - gone) < 2:
-            raise RefusedError("that would leave fewer than two outcomes: name the winner instead")
-    elif returning:
+    if returning and not question.event.exclusive:
         raise RefusedError("only an outcome of an exclusive event can come back")
-    await draft.give_some(question, leaving, 0, returning)
-    return draft.action()
+    for number in returning:
+        if number not in pending or pending[number].price != 0:
+            raise RefusedError(f"{question.name(number)} is not eliminated")
+    if question.event.exclusive:
+        if any(pending[number].price for number in question.markets if number in pending):
+            raise RefusedError("the event has a winner or a void: correct or withdraw that instead")
+        named = {market.number for market in question.unsettled if market.name}
+        if len(named - ({*leaving, *pending} - {*returning})) < 2:
+            raise RefusedError("that would leave fewer than two outcomes: name the winner instead")
+    draft.give_some(question, leaving, 0, returning)
+    return await draft.action()
 
 
 async def plan_markets(
-    office: Office, event: int, markets: Sequence[str], price: int, evidence: str
+    office: Office, event: int, markets: Sequence[str], price: int, evidence: str | None
 ) -> Action:
-    """Close some markets of an independent event, and give them the price of YES."""
-    draft, family = _Draft(office, evidence), await read_family(office, event)
+    """Give some markets of an independent event the price of YES, while the others go on."""
+    situation, family = await read_for_step(office, event)
+    draft = _Draft(office, situation, evidence)
     if not 0 <= price <= PRICE_SCALE:
         raise RefusedError("a result is between 0 and 1")
     question = next(
@@ -178,19 +221,79 @@ async def plan_markets(
         )
     if any(not question.side_called(text).is_yes for text in markets):
         raise RefusedError("that is the NO side of a market: give the market's number or title")
-    await draft.give_some(question, question.markets_called(markets), price)
-    return draft.action()
+    draft.give_some(question, question.markets_called(markets), price)
+    return await draft.action()
 
 
 async def plan_void(office: Office, event: int, evidence: str) -> Action:
-    """Close an event or a match with its lines, without a winner.
+    """End an event, or a match with its lines, without a winner.
 
-    Each market pays 0.50 to both sides. Exclusive outcomes that have a name share 1 equally.
+    Each market pays 0.50 to both sides. Exclusive outcomes that have a name share 1 equally,
+    unless they are eliminated.
     """
-    draft = _Draft(office, evidence)
-    for question in await read_family(office, event):
-        await draft.give_all(question, None)
-    return draft.action()
+    situation, family = await read_for_step(office, event)
+    draft = _Draft(office, situation, evidence)
+    for question in family:
+        draft.give_all(question, None)
+    return await draft.action()
+
+
+async def plan_withdrawal(
+    office: Office, event: int, reason: str, markets: Sequence[str] = ()
+) -> Action:
+    """Take back the results of an event or a match that are not final, or those of some markets.
+
+    The markets stay halted. Teams that were out before a winner or a void stay out.
+    """
+    situation, family = await read_for_step(office, event)
+    if not situation.has_steps:
+        raise RefusedError("a result can be withdrawn under rules 10: run `quorumbook upgrade`")
+    draft, is_found = _Draft(office, situation, reason), False
+    for question, numbers in chosen_markets(family, markets):
+        given = [number for number in question.markets if number in situation.pending]
+        chosen = [number for number in numbers if number in situation.pending]
+        # A winner or a void is one result, with the 0 of each outcome that it has replaced.
+        whole = [key for key in given if not situation.pending[key].eliminated]
+        if question.event.exclusive and whole:
+            chosen = sorted({*whole, *(chosen if markets else ())})
+        if len(chosen) > _LISTED_MAX and chosen != given:
+            raise RefusedError(f"one step withdraws up to {_LISTED_MAX} results, or all of them")
+        if chosen:
+            listed = market_list(chosen if len(chosen) <= _LISTED_MAX else [], LISTED_SIZE)
+            write = partial(CommandFrames.results_withdraw, evidence=draft.digest, markets=listed)
+            draft.add(Command.of(partial(write, event=question.number)), dict.fromkeys(chosen))
+            is_found = True
+    if not is_found:
+        raise RefusedError(f"event {event} has no such result that could be withdrawn")
+    return await draft.action()
+
+
+async def plan_last_prices(
+    office: Office, event: int, markets: Sequence[int], evidence: str
+) -> Action:
+    """Pay closed markets of one event at their last prices, for an operator who decides alone.
+
+    No command gives a whole event any prices, so each market has its own. It may be repeated.
+    """
+    situation, (question, *_) = await read_for_step(office, event)
+    last = {market.number: market.last_price for market in question.unsettled}
+    prices = {number: last[number] or PRICE_SCALE // 2 for number in markets if number in last}
+    if question.event.exclusive:
+        prices = _divide(PRICE_SCALE - question.event.price_sum, last)
+    digest, found, pending = evidence_hash(evidence), list[Command](), situation.pending
+    # A proposed winner comes first: it must not become final beside the new prices.
+    for number in sorted(prices, key=lambda key: -pending[key].price if key in pending else 0):
+        if situation.undisputed.get(number) == prices[number]:
+            continue
+        old, write = pending.get(number), CommandFrames.propose
+        # Resolvers would dispute a new proposal and restore their own. They respect a decision.
+        if old and (old.round or old.attestations):
+            found += disputes([old], digest, takes_over=False)
+            write = CommandFrames.decide
+        found.append(
+            Command.of(partial(write, market=number, price=prices[number], evidence=digest))
+        )
+    return Action(tuple(found), evidence=evidence)
 
 
 async def plan_dispute(
@@ -205,20 +308,6 @@ async def plan_dispute(
     if not found:
         raise RefusedError(f"event {event} has no such result that could be disputed now")
     return Action(tuple(found), evidence=reason)
-
-
-def chosen_markets(
-    family: Sequence[Question], texts: Sequence[str]
-) -> list[tuple[Question, list[int]]]:
-    """Return the unsettled markets that texts name in each event; without texts, all of them."""
-    if not texts:
-        return [(member, [market.number for market in member.unsettled]) for member in family]
-    named: dict[int, list[str]] = {member.number: [] for member in family}
-    for text in texts:
-        owner = next((member for member in family if member.sides_called(text)), family[0])
-        named[owner.number].append(text)
-    chosen = [(member, member.markets_called(named[member.number])) for member in family]
-    return [(member, numbers) for member, numbers in chosen if numbers]
 
 
 def winners_in(question: Question, words: Sequence[str]) -> set[int]:
@@ -242,12 +331,6 @@ def winners_in(question: Question, words: Sequence[str]) -> set[int]:
     return chosen
 
 
-async def pending_results(office: Office, markets: Iterable[int]) -> dict[int, ResolutionRecord]:
-    """Return the results that are proposed or disputed, by market."""
-    results = await ask_each(office.queries.resolution, list(markets))
-    return {found.market: found for found in results if proposed_price(found) is not None}
-
-
 def disputes(
     results: Iterable[ResolutionRecord], digest: bytes, *, takes_over: bool
 ) -> list[Command]:
@@ -268,29 +351,18 @@ def dispute_of(market: int, digest: bytes) -> Command:
     return Command.of(lambda frames: frames.dispute(market, digest))
 
 
-def _missing(prices: Mapping[int, int], pending: Mapping[int, ResolutionRecord]) -> list[int]:
-    """Return the markets for which that price is not proposed, or is disputed."""
-    standing = {
-        number: found.price
-        for number, found in pending.items()
-        if found.stage == ResolutionStage.PROPOSED
-    }
-    return [number for number, price in prices.items() if standing.get(number) != price]
-
-
 def _line_prices(
     lines: Question,
     words: Iterable[str],
     score: tuple[int, int] | None,
     answers: Mapping[int, bool],
 ) -> dict[int, int]:
-    prices = {}
-    for market in lines.unsettled:
-        line = lines.line_in(market.number)
-        if score and line and line.kind is not LineKind.MAP:
-            home, away = score
-            wins = home + line.number > away if line.is_spread else home + away > line.number
-            prices[market.number] = PRICE_SCALE * wins
+    unsettled = {market.number for market in lines.unsettled}
+    prices = {
+        number: line_price(line, score)
+        for number, line in score_lines(lines).items()
+        if score and number in unsettled
+    }
     if score and not prices:
         raise RefusedError("no open line follows from a score: name the winner of each")
     named = [(word, lines.side_called(word).is_yes) for word in words]
@@ -301,13 +373,30 @@ def _line_prices(
     return prices
 
 
-def _require_fitting_score(
-    question: Question, winners: set[int], score: tuple[int, int] | None
+async def _require_fitting_score(
+    office: Office, situation: Situation, prices: Mapping[int, int], score: tuple[int, int]
 ) -> None:
-    """Catch a score in the wrong order. After a level score, penalties may have decided."""
-    if score is None or score[0] == score[1] or question.teams is None:
+    """Refuse a score that gives another winner than is named or stands, as in the wrong order."""
+    main = situation.main
+    given, signed = await standing_results(office, situation, Action(()), prices)
+    if main is None or fits_score(main, given | signed | dict(prices), score):
         return
-    ahead = question.teams[score[0] < score[1]]
-    if winners_in(question, [ahead]) != winners:
-        home, away = question.teams
-        raise RefusedError(f"the score is that of {home} v {away}, so by it {ahead} has won")
+    home, away = main.teams or ("the home team", "the away team")
+    if score[0] != score[1]:
+        meaning = f"{home if score[0] > score[1] else away} has won"
+    else:
+        meaning = "the match is a draw, whatever happened afterwards"
+    is_named = main.markets.keys() & prices.keys()
+    step = "" if is_named else ". The winner has another result: name it too, to correct that"
+    raise RefusedError(f"the score is that of {home} v {away}, so by it {meaning}{step}")
+
+
+def _divide(total: int, last_prices: Mapping[int, int]) -> dict[int, int]:
+    """Return prices near the last ones that add up to `total`. A last price of 0 is none."""
+    untraded = sum(not price for price in last_prices.values())
+    usual = max(1, (total - sum(last_prices.values())) // max(1, untraded))
+    weights = {market: price or usual for market, price in last_prices.items()}
+    prices = {market: total * part // sum(weights.values()) for market, part in weights.items()}
+    if prices:
+        prices[min(prices, key=prices.__getitem__)] += total - sum(prices.values())
+    return prices

@@ -4,6 +4,7 @@ It reads only the action's commands, so both people see the same. Every differen
 catalogue is shown. All texts are quoted, so that none can pass for a line of ours.
 """
 
+import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -18,24 +19,36 @@ from quorumbook.cluster.runtime.output.console import price as price_text
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.market_table import outcome_text
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.runtime.venue.results import Results, proposed_price, results_of, steps_for
 from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.contradictions import reopened
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.cluster.services.markets.life.payouts import Payout, payouts_of
+from quorumbook.cluster.services.markets.life.people import people_of
 from quorumbook.cluster.services.markets.life.questions import (
     NOT_CONFIRMED,
     Question,
     find_question,
 )
+from quorumbook.cluster.services.markets.life.situations import Situation, read_situation
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
-from quorumbook.node.domain.units import PRICE_SCALE
+from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 _WITHOUT_WINDOW: Final = frozenset({commands.MARKET_RESOLVE, commands.EVENT_RESOLVE})
 _OF_ALL: Final = frozenset({commands.EVENT_PROPOSE, commands.EVENT_RESOLVE})
+_READ_SITUATION: Final = frozenset(
+    {
+        *(commands.EVENT_REOPEN, commands.EVENT_HALT, commands.DISPUTE),
+        *(commands.MARKETS_PROPOSE, commands.RESULTS_WITHDRAW),
+    }
+)
+"""What these do depends on the results and votes that wait, as it does for any result."""
 _CHANGED: Final = "this will be rejected: the event's markets have changed, or do not fit it"
 _EARLY_OPENING: Final = (commands.MARKET_OPEN, MarketState.CREATED)
+_MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
+"""A window that ends this soon may be over when the command arrives."""
+PAYS_AT_ONCE: Final = "IT PAYS AT ONCE, or so soon that nobody can object"
 _VERBS: Final = {
     commands.MARKET_HALT: "it halts",
     commands.DISPUTE: "it disputes the result of",
@@ -102,6 +115,14 @@ class Reviewer:
         self._office = office
         self._questions: dict[int, Question | None] = {}
         self._of_market: dict[int, Question] = {}
+        self._situations: dict[int, Situation] = {}
+
+    async def situation(self, question: Question) -> Situation:
+        """Return the whole event or match, with its pending results and waiting votes."""
+        if question.number not in self._situations:
+            situation = await read_situation(self._office, question.number)
+            self._situations |= {member.number: situation for member in situation.match}
+        return self._situations[question.number]
 
     async def question(self, command: Command) -> Question | None:
         """Return the event that a command is about."""
@@ -117,7 +138,7 @@ class Reviewer:
     async def review(self, action: Action) -> Review:
         """Return what an action does."""
         found = Review()
-        for command in action.commands:
+        for command in action.parts:
             if question := await self.question(command):
                 await self._add(found, action, command, question)
         return _without_repeats(found)
@@ -139,16 +160,16 @@ class Reviewer:
         if not found.event or not question.is_lines:
             found.event, found.title = question.number, question.title
         found.effects.append(f"question: {question.title!r} (event {question.number})")
-        found.effects += _answer(question, prices) if prices else _change(question, command, market)
-        found.effects += [
-            f"it takes back the elimination of {question.name(number)}, which trades again"
-            for number in command.withdrawn
-            if number in question.markets
-        ]
-        results = await results_of(self._office.client, prices)
-        found.effects += self._replaced(question, command.kind, prices, results, market)
-        if await self._pays_at_once(question, action, command, prices, results):
-            found.effects.append("IT PAYS AT ONCE, or so soon that nobody can object")
+        if prices:
+            found.effects += _answer(question, prices)
+        elif command.kind != commands.EVENT_HALT or command in action.commands:
+            found.effects += _change(question, command, market)
+        if prices or command.kind in _READ_SITUATION:
+            situation = await self.situation(question)
+            found.effects += _beside(situation, question, action, command)
+            found.effects += await self._ended_votes(situation, question, action, command)
+            if await self._pays_at_once(situation, question, action, command):
+                found.effects.append(PAYS_AT_ONCE)
         found.payouts += payouts_of(question, prices)
         if "evidence" in fields:
             _add_evidence(found, question, fields["evidence"], action.evidence)
@@ -198,56 +219,55 @@ class Reviewer:
             else:
                 found.differences.append(f"{dated}, {NOT_CONFIRMED}: the catalogue lacks its text")
 
-    def _replaced(
-        self,
-        question: Question,
-        kind: int,
-        prices: Mapping[int, int],
-        results: Results,
-        subject: int,
+    async def _ended_votes(
+        self, situation: Situation, question: Question, action: Action, command: Command
     ) -> list[str]:
-        """Return what a result does to those that are proposed."""
+        """Return a line for each other signature that a result or a dispute ends."""
+        changed = {*command.prices(question), *command.withdrawn(question)}
+        if command.kind == commands.DISPUTE:
+            changed = {command.market} if situation.has_steps else {*question.markets}
         lines = []
-        hindrance = "gets this vote rejected" if kind == commands.DECIDE else "holds up this result"
-        for found in results.values():
-            market, price = found.market, prices[found.market]
-            if (old := proposed_price(found)) is None:
-                continue
-            if market != subject and _is_spared(kind, found.round):
-                if old > 0 or found.stage == ResolutionStage.DISPUTED:
-                    lines.append(
-                        f"{question.name(market)} stays as it is, and {hindrance} until "
-                        "it is decided as NO"
-                    )
-                continue
-            if old != price:
-                lines.append(f"it replaces {outcome_text(old)} for {question.name(market)}")
-            if found.stage == ResolutionStage.DISPUTED:
-                lines.append(f"it decides the dispute about {question.name(market)}")
+        for other, keys in situation.signed.items():
+            withdrawn = [number for part in other.parts for number in part.withdrawn(question)]
+            about = {*situation.prices_in(other), *withdrawn}
+            is_ended = situation.has_steps or command.kind == commands.DISPUTE
+            if is_ended and other not in action.commands and about & changed:
+                people = await people_of(self._office)
+                if ended := [
+                    key for key in keys if key in people.staff or not self._office.is_staff
+                ]:
+                    who = " and ".join(map(people.name, sorted(ended)))
+                    lines.append(f"it ends the signature {Action((other,)).id} of {who}")
         return lines
 
     async def _pays_at_once(
-        self,
-        question: Question,
-        action: Action,
-        command: Command,
-        prices: Mapping[int, int],
-        results: Results,
+        self, situation: Situation, question: Question, action: Action, command: Command
     ) -> bool:
+        prices = command.prices(question)
         if command.kind in _WITHOUT_WINDOW or not prices:
             return command.kind in _WITHOUT_WINDOW
         if action.has_staff_vote or self._office.is_staff:  # Their results get a full window.
             return False
-        changed = {}
-        for market, price in prices.items():
-            found = results.get(market)
-            is_pending = found is not None and proposed_price(found) is not None
-            is_rival = found and is_pending and market != command.market
-            if not (found and is_rival and _is_spared(command.kind, found.round)):
-                changed[market] = price
-        has_winner = bool(question.event.exclusive) and PRICE_SCALE in prices.values()
-        steps = await steps_for(self._office.client, changed, exclusive=has_winner, results=results)
-        return any(step.is_final for step in steps)
+        old = situation.pending
+        has_winner = question.event.exclusive and PRICE_SCALE in prices.values()
+        changed = [
+            number
+            for number, price in prices.items()
+            if situation.undisputed.get(number) != price
+            if price or not has_winner or (number in old and command.kind == commands.EVENT_PROPOSE)
+        ]
+        soon_ns = time.time_ns() + _MARGIN_NS
+        are_over = [
+            (
+                not terms.challenge_seconds
+                or (found is not None and found.price == prices[found.market])
+            )
+            and (found is None or found.final_at_ns < soon_ns)
+            for terms in await ask_each(self._office.queries.market_terms, changed)
+            for found in [old.get(terms.market)]
+        ]
+        # The outcomes of an exclusive event are final together.
+        return any(are_over) and (not question.event.exclusive or all(are_over))
 
 
 async def review(office: Office, action: Action) -> Review:
@@ -275,6 +295,41 @@ def _without_repeats(found: Review) -> Review:
     return found
 
 
+def _beside(
+    situation: Situation, question: Question, action: Action, command: Command
+) -> Iterator[str]:
+    """Yield what a command does to the results that wait, and to the markets that get none."""
+    if command.kind == commands.EVENT_REOPEN:
+        yield from (f"it opens {question.name(key)}" for key in reopened(situation, question))
+    if command.kind == commands.EVENT_HALT and command not in action.commands:
+        given = {key for part in action.commands for key in situation.prices_in(part)}
+        for market in question.alive:
+            if market.number not in given and market.number not in situation.pending:
+                yield f"it halts {question.name(market.number)}, which gets no result yet"
+    for number in command.withdrawn(question):
+        if command.kind == commands.MARKETS_PROPOSE:
+            yield f"it takes back the elimination of {question.name(number)}, which trades again"
+        elif found := situation.pending.get(number):
+            yield f"it withdraws {outcome_text(found.price)} for {question.name(number)}"
+    kind = command.kind
+    hindrance = "gets this vote rejected" if kind == commands.DECIDE else "holds up this result"
+    for number, price in command.prices(question).items():
+        if (found := situation.pending.get(number)) is None:
+            continue
+        is_disputed = found.stage == ResolutionStage.DISPUTED
+        if number != command.market and _is_spared(kind, found.round):
+            if found.price > 0 or is_disputed:
+                yield (
+                    f"{question.name(number)} stays as it is, and {hindrance} until "
+                    "it is decided as NO"
+                )
+            continue
+        if found.price != price:
+            yield f"it replaces {outcome_text(found.price)} for {question.name(number)}"
+        if is_disputed:
+            yield f"it decides the dispute about {question.name(number)}"
+
+
 def _is_spared(kind: int, rounds: int) -> bool:
     """Return whether a winner leaves a rival's result: a proposal replaces only undisputed ones."""
     return kind == commands.DECIDE or (kind == commands.PROPOSE and rounds > 0)
@@ -297,16 +352,17 @@ def _answer(question: Question, prices: Mapping[int, int]) -> list[str]:
 def _change(question: Question, command: Command, market: int) -> Iterator[str]:
     """Yield what a command does that gives no result."""
     kind, where = command.kind, question.name(market) if market else "all markets of the event"
-    if kind in _OF_ALL or any(command.fields.get("markets", b"")):
+    if kind == commands.RESULTS_WITHDRAW:
+        yield "nothing opens: a halted market trades again only when people open it"
+    elif kind in _OF_ALL or any(command.fields.get("markets", b"")):
         yield _CHANGED
+    elif kind == commands.EVENT_HALT:
+        yield f"it halts {where} until people open them, also if they were to open later"
     elif kind == commands.EVENT_CLOSE:
         yield f"it closes {where} permanently; {len(question.alive)} are not closed yet"
     elif kind == commands.EVENT_CLARIFY:
         yield f"it adds a note to the rules of {where}"
         yield "that halts trading, cancels all orders, and takes the maker out"
-    elif kind == commands.EVENT_REOPEN:
-        halted = sum(found.state == MarketState.HALTED for found in question.alive)
-        yield f"it opens those of the {halted} halted markets that have no proposed result"
     elif kind == commands.EVENT_TIMES:
         starts_ns, closes_ns = command.number("starts_at"), command.number("closes_at")
         yield f"the game starts at {at_text(starts_ns)}" if starts_ns > 0 else "it has no start"

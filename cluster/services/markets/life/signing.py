@@ -1,8 +1,8 @@
 """Sends an action with this person's key, and keeps the texts that others need to read it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from quorumbook.client import RejectedError
 from quorumbook.client.history.database import Transaction
@@ -13,14 +13,18 @@ from quorumbook.cluster.runtime.catalogue.notes import keep_text
 from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry, write_evidence
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.contradictions import CHECKED, require_consistent
 from quorumbook.cluster.services.markets.life.office import CATALOGUE_FAILURES, Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question, read_question
-from quorumbook.cluster.services.markets.life.results import pending_results
 from quorumbook.cluster.services.markets.life.reviews import Reviewer
-from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
+from quorumbook.cluster.services.markets.life.situations import pending_results
+from quorumbook.cluster.services.markets.life.waiting import Waiting, find_waiting, waiting
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
+
+_HALTED_ALREADY: Final = (commands.MARKET_HALT, Code.MARKET_STATE_INVALID)
+"""Only the engine can tell a lasting halt from a circuit breaker's, so both get this command."""
 
 
 class Signed(NamedTuple):
@@ -32,36 +36,50 @@ class Signed(NamedTuple):
     """When its results are paid unless somebody disputes them; 0 if it has none that wait."""
 
 
+class RejectedStepError(DeploymentError):
+    """The engine has rejected a step. The message says how much of it was done."""
+
+    def __init__(self, rejections: Sequence[RejectedError], others: int) -> None:
+        """Keep the rejections, beside which so many other commands were sent."""
+        reasons = "; ".join(dict.fromkeys(error.explanation for error in rejections))
+        super().__init__(
+            reasons + (f". The other {others} of its commands were sent" if others else "")
+        )
+        self.rejections: Final = rejections
+
+
 async def sign(office: Office, action: Action) -> Signed:
     """Send an action, as the first person or as the second. It may be repeated after a failure.
 
     Raises DeploymentError, which says how much was done.
     """
     reviewer = Reviewer(office)
-    questions = {command: await reviewer.question(command) for command in action.commands}
-    about = {command: question for command, question in questions.items() if question}
-    if action.precautions and await office.needs_second_person():
-        await take_precautions(office, action.precautions)
-    if any(command.kind == commands.EVENT_CLARIFY for command in about):
+    questions = {part: await reviewer.question(part) for part in action.parts}
+    about = {part: question for part, question in questions.items() if question}
+    await require_still_right(office, reviewer, action)
+    if any(part.kind == commands.EVENT_CLARIFY for part in about):
         await _keep_note(office, reviewer, action, about.values())
+    if action.precautions and not action.is_guarded and await office.needs_second_person():
+        await take_precautions(office, action.precautions)
     votes, done, failures = set(), [], []
     for command, error in await each(partial(_send, office), action.commands):
         if error is None:
-            done.append(command)
+            done += command.parts
         elif error.code is Code.VOTES_MISSING:
             votes.add(command)
-        else:
-            failures.append(error.explanation)
-    sent = [(command, about[command]) for command in (*done, *votes) if command in about]
-    for command, question in sent:
-        await keep_evidence(office, question, command.prices(question), action.evidence)
-        if command.kind == commands.EVENT_TIMES and command in done:
-            await publish_start(office, command)
+        elif (command.kind, error.code) != _HALTED_ALREADY:
+            failures.append(error)
+    waits = [part for command in votes for part in command.parts]
+    sent = [part for part in (*done, *waits) if part in about]
+    for part in sent:
+        if "evidence" in part.fields:
+            await keep_evidence(office, about[part], part.prices(about[part]), action.evidence)
+        if part.kind == commands.EVENT_TIMES and part in done:
+            await publish_start(office, part)
     if failures:
-        others = f". The other {len(sent)} of its commands were sent" * bool(sent)
-        raise DeploymentError("; ".join(dict.fromkeys(failures)) + others)
+        raise RejectedStepError(failures, len(sent))
     open_actions = await waiting(office) if votes else []
-    decided = [number for command in done for number in command.prices(about[command])]
+    decided = [number for part in done if part in about for number in part.prices(about[part])]
     return Signed(
         next((found for found in open_actions if votes & {*found.action.commands}), None),
         max(
@@ -69,6 +87,15 @@ async def sign(office: Office, action: Action) -> Signed:
             default=0,
         ),
     )
+
+
+async def require_still_right(office: Office, reviewer: Reviewer, action: Action) -> None:
+    """Raise RefusedError if other steps have overtaken an action since it was planned or read."""
+    if action.is_waiting:
+        await find_waiting(office, action.id)  # Or this would be the first vote of a new round.
+    checked = next((part for part in action.parts if part.kind in CHECKED), None)
+    if checked and (question := await reviewer.question(checked)):
+        await require_consistent(office, await reviewer.situation(question), action)
 
 
 async def take_precautions(office: Office, precautions: Iterable[Command]) -> None:

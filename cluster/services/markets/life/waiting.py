@@ -4,10 +4,10 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
-from quorumbook.client.pipelining import each
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord
-from quorumbook.cluster.runtime.venue.roles import has_rules, protection_of
+from quorumbook.cluster.runtime.venue.roles import protection_of
 from quorumbook.cluster.services.markets.life.actions import Action, Command
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.people import people_of
@@ -22,12 +22,13 @@ _PURPOSES: Final = {
     **dict.fromkeys((commands.PROPOSE, commands.DECIDE), "the result of a market"),
     **dict.fromkeys((commands.EVENT_CLOSE, commands.MARKET_CLOSE), "an early close"),
     **dict.fromkeys((commands.EVENT_REOPEN, commands.MARKET_OPEN), "an opening"),
+    commands.RESULTS_WITHDRAW: "the withdrawal of a result",
     commands.EVENT_CLARIFY: "a note",
     commands.EVENT_TIMES: "a new time",
     commands.OUTCOME_ADD: "a late team",
 }
 _ONE_ACTION_NS: Final = 10 * NANOSECONDS_PER_SECOND
-"""The votes of one action follow each other within this time."""
+"""Under rules 9, an action may be several votes, which follow each other within this time."""
 
 
 class Waiting(NamedTuple):
@@ -47,6 +48,7 @@ class Waiting(NamedTuple):
 
 @dataclass(slots=True)
 class _Group:
+    purpose: str
     votes: list[VoteRecord]
     """Those for its first command."""
     events: dict[Command, EventRecord] = field(default_factory=dict)
@@ -63,27 +65,26 @@ class _Group:
 
 async def waiting(office: Office) -> list[Waiting]:
     """Return what waits, the oldest first. Staff see only what concerns their events."""
-    if not await has_rules(office.client):
-        return []
     queries, by_command = office.queries, defaultdict[Command, list[VoteRecord]](list)
-    votes = await (queries.staff_votes() if office.is_staff else queries.votes())
+    has_steps, votes = await together(office.has_steps(), office.votes())
     for vote in sorted(votes, key=lambda vote: (vote.expiry_ns, vote.number)):
-        if vote.command in _PURPOSES:
+        if Command.voted(vote).parts[0].kind in _PURPOSES:
             by_command[Command.voted(vote)].append(vote)
     groups: list[_Group] = []
     newest: dict[tuple[object, ...], _Group] = {}
-    numbers = await each(lambda command: command.event(office), by_command)
+    numbers = await each(lambda command: command.parts[0].event(office), by_command)
     records = await ask_each(queries.event, [number for number in {*numbers} if number > 0])
     events = {event.number: event for event in records}
     for (command, its_votes), number in zip(by_command.items(), numbers, strict=True):
         if (event := events.get(number)) is None:
             continue
+        purpose = _PURPOSES[command.parts[0].kind]
         digest = command.fields.get("evidence") or command.fields.get("text_hash")
         keys = frozenset(vote.key for vote in its_votes)
-        alike = (family_name(event), _PURPOSES[command.kind], digest, keys)
+        alike = (family_name(event), purpose, digest, keys)
         group = newest.get(alike)
-        if group is None or not group.takes(command, event, its_votes[0].expiry_ns):
-            group = newest[alike] = _Group(its_votes)
+        if has_steps or group is None or not group.takes(command, event, its_votes[0].expiry_ns):
+            group = newest[alike] = _Group(purpose, its_votes)
             groups.append(group)
         group.events[command] = event
     if not groups:
@@ -96,9 +97,9 @@ async def waiting(office: Office) -> list[Waiting]:
         has_staff_vote = any(key in people.staff for key in voters)
         found.append(
             Waiting(
-                Action(tuple(group.events), has_staff_vote=has_staff_vote),
+                Action(tuple(group.events), has_staff_vote=has_staff_vote, is_waiting=True),
                 min(event.number for event in group.events.values()),
-                _PURPOSES[group.votes[0].command],
+                group.purpose,
                 tuple(map(people.name, voters)),
                 own in voters,
                 1 if has_staff_vote else max(1, quorum - len(voters)),
@@ -110,12 +111,36 @@ async def waiting(office: Office) -> list[Waiting]:
 
 async def find_waiting(office: Office, action_id: str) -> Waiting:
     """Return the action with an ID, for this person to confirm. Raises RefusedError."""
+    found = await _with_id(office, action_id)
+    if found.is_own:
+        raise RefusedError("you have signed this already, so another person must confirm it")
+    return found
+
+
+async def end_signature(office: Office, action_id: str, *, is_own: bool) -> None:
+    """Withdraw this person's signature, or refuse another's result or note. Markets stay halted.
+
+    Raises RefusedError, and RejectedError if this person may not refuse it.
+    """
+    found = await _with_id(office, action_id)
+    if found.is_own != is_own:
+        verb = "withdraw" if found.is_own else "refuse"
+        raise RefusedError(f"{' and '.join(found.people)} has signed this, so you can {verb} it")
+    if not await office.has_steps():
+        raise RefusedError(
+            "ending one signature needs rules 10, which `quorumbook upgrade` switches to. Until "
+            "then, its signer can end all their votes with `quorumbook votes withdraw`"
+        )
+    own = await office.queries.own_key()
+    for vote in await office.votes():
+        if Command.voted(vote) in found.action.commands and (vote.key == own) == is_own:
+            await office.client.admin.end_vote(vote)
+            return
+
+
+async def _with_id(office: Office, action_id: str) -> Waiting:
     for found in await waiting(office):
         if found.action.id == action_id.strip().lower():
-            if found.is_own:
-                raise RefusedError(
-                    "you have signed this already, so another person must confirm it"
-                )
             return found
     raise RefusedError(f"no action {action_id} waits: it was executed, or its votes have ended")
 

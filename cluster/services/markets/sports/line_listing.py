@@ -28,6 +28,7 @@ from quorumbook.cluster.services.markets.sports.line_settings import is_uncertai
 from quorumbook.cluster.services.markets.sports.match_listing import MatchLister
 from quorumbook.cluster.services.markets.sports.match_odds import MatchOdds, pair
 from quorumbook.cluster.services.markets.sports.table import Matches
+from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 ASK_SECONDS: Final = 3_600.0
@@ -82,6 +83,8 @@ class LineLister:
             failure = f"the odds for its lines: {error}"
         for match, fixture in due:
             name = match.event_name
+            if await _is_stopped(client, match):
+                continue
             lines = self._wanted(match, fixture, odds.get(match.id))
             try:
                 for line in (line for line in lines if line.slot not in taken[name]):
@@ -134,6 +137,13 @@ class LineLister:
             chosen = [offered[kind] for kind in table.lines.from_odds if kind in offered]
         fixed = (line for line in table.lines.fixed if is_uncertain(line, fixture, table.provider))
         return [*chosen, *fixed]
+
+
+async def _is_stopped(client: Client, match: Match) -> bool:
+    """Return whether a match's winner is halted or closed: people may know it before the feed."""
+    event = await client.queries.event_by_key(name_key(match.event_name))
+    markets = await client.queries.markets(event.number) if event else []
+    return any(market.state in {MarketState.HALTED, MarketState.CLOSED} for market in markets)
 
 
 async def _taken_slots(client: Client, match: Match) -> set[str]:

@@ -16,6 +16,7 @@ _UNCLEAR: Final = (
     "If it is unclear whether another match of the same teams is that game, trading "
     "stops and the operator decides by these rules."
 )
+HALF_IN_DRAW: Final = "In a draw, both sides pay 0.50."
 
 
 class TableTerms(NamedTuple):
@@ -32,7 +33,7 @@ def rules_text(table: TableTerms, match: Match, *, has_two_sides: bool) -> str:
     """Return the rules of a match's markets."""
     provider = table.provider
     winner = "with the higher score" if provider.scores else "that is named as the winner"
-    draw, void = "In a draw, both sides pay 0.50.", "both sides pay 0.50"
+    draw, void = HALF_IN_DRAW, "both sides pay 0.50"
     if not has_two_sides:
         draw, void = "In a draw, Draw wins.", "each of the three answers pays a third"
     elif not provider.has_draws:

@@ -167,7 +167,7 @@ class Announcer:
 
     async def _result(self, part: Question) -> str:
         """Return what is proposed or paid; "" if nothing is, or if the question is cancelled."""
-        if part.trading:
+        if any(market.state == MarketState.OPEN for market in part.markets):
             return ""
         prices = {one.number: one.price for one in part.markets if one.state in RESOLVED}
         for one in part.unsettled:

@@ -1,14 +1,16 @@
 """Closes, resolves, corrects and cancels questions. Each step may be repeated."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
 import msgspec
+import structlog
 
 from quorumbook.client import RejectedError
-from quorumbook.client.history.database import Transaction
+from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
 from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     REFUND_FROM,
@@ -18,11 +20,26 @@ from quorumbook.cluster.runtime.catalogue.moderation_tables import (
 )
 from quorumbook.cluster.runtime.catalogue.questions import QuestionResult
 from quorumbook.cluster.runtime.catalogue.refunds import refunds_of
-from quorumbook.cluster.runtime.catalogue.tables import write_evidence
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
-from quorumbook.cluster.runtime.venue.results import Step, proposed_price, steps_for, take
-from quorumbook.cluster.services.markets.model import evidence_hash
-from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError, RequestError
+from quorumbook.cluster.services.markets.life.actions import Action
+from quorumbook.cluster.services.markets.life.changes import plan_close
+from quorumbook.cluster.services.markets.life.contradictions import ContradictionError
+from quorumbook.cluster.services.markets.life.office import Office
+from quorumbook.cluster.services.markets.life.results import (
+    plan_last_prices,
+    plan_markets,
+    plan_winner,
+)
+from quorumbook.cluster.services.markets.life.reviews import Reviewer
+from quorumbook.cluster.services.markets.life.signing import RejectedStepError, keep_evidence, sign
+from quorumbook.cluster.services.markets.life.situations import pending_results
+from quorumbook.cluster.services.markets.texts import OpenCatalogue
+from quorumbook.cluster.services.play.moderation.jobs import (
+    DATABASE_FAILS,
+    Job,
+    NotYetError,
+    RequestError,
+)
 from quorumbook.cluster.services.play.moderation.payments import amount_text
 from quorumbook.cluster.services.play.moderation.question import Question, question_of
 from quorumbook.cluster.services.play.moderation.refunding import refund
@@ -36,10 +53,11 @@ _FINAL: Final = "the result is paid and final: if it is wrong, cancel and refund
 _PASSING: Final = frozenset(
     {
         *(Code.MARKET_SWEEPING, Code.MARKET_STATE_INVALID),
-        *(Code.RESOLUTION_PENDING, Code.RESOLUTION_NOT_PROPOSED),
+        *(Code.RESOLUTION_PENDING, Code.RESOLUTION_NOT_PROPOSED, Code.EVENT_CHANGED),
     }
 )
 """Orders are still being cancelled, or a result has become final since it was read."""
+_log = structlog.get_logger()
 
 
 async def close(job: Job) -> None:
@@ -50,25 +68,26 @@ async def close(job: Job) -> None:
 
 
 async def resolve(job: Job) -> None:
-    """Close a question and propose its result. Only the action "correct" replaces another one."""
+    """Halt a question and propose its result. Only the action "correct" replaces another one."""
     question, is_correction = await question_of(job), job.request.action == "correct"
     asked = msgspec.convert(job.request.arguments["body"], QuestionResult)
     prices = {one.number: PRICE_SCALE * (one.number == asked.winner) for one in question.markets}
     if asked.winner not in prices and (asked.winner or question.event.exclusive):
         raise RequestError("choose one of this question's answers")
-    unsettled = {one.number: prices[one.number] for one in question.unsettled}
+    unsettled = [market.number for market in question.unsettled]
     if any(
         one.price != prices[one.number] for one in question.markets if one.number not in unsettled
     ):
         raise RequestError(_FINAL)
-    before = await _proposed(job, question)
+    before = await pending_results(_office(job), unsettled)
     if is_correction and unsettled and not before:
         raise RequestError("this question has no result to correct")
-    if not is_correction and any(prices[market] != price for market, price in before.items()):
+    if not is_correction and any(prices[market] != found.price for market, found in before.items()):
         raise RequestError("another result is proposed already: correct it if it is wrong")
-    stake = await _close_with_stake(job, question)
-    steps = await steps_for(job.client, unsettled, exclusive=bool(question.event.exclusive))
-    await _take(job, question, steps, asked.evidence.strip())
+    await note_stake(job, question)  # It also marks the request as begun.
+    if unsettled:
+        await _give(job, question, await _plan_result(job, question, asked))
+    stake = await note_stake(job, question)  # With any bet of the last moment.
     verb = "corrected" if is_correction else "resolved"
     await job.save(summary=f'{verb} "{question.title}": {question.answer(prices)}{stake}')
 
@@ -81,7 +100,10 @@ async def cancel(job: Job) -> None:
     # A proposal that was disputed since would never be paid.
     if is_new or not all(one and one.stage == ResolutionStage.PROPOSED for one in pending):
         await _close(job, question)
-        await _propose_last_prices(job, await question_of(job))
+        if unsettled := [market.number for market in (await question_of(job)).unsettled]:
+            event = question.event.number
+            action = await plan_last_prices(_office(job), event, unsettled, CANCELLED)
+            await _give(job, question, action)
     summary = f'cancelled "{question.title}"{stake}'
     if is_new:
         is_match = any(MATCH_MARKET.fullmatch(one.name) for one in question.markets)
@@ -141,67 +163,71 @@ async def _close_with_stake(job: Job, question: Question) -> str:
     return await note_stake(job, question)
 
 
-async def _propose_last_prices(job: Job, question: Question) -> None:
-    last = {one.number: one.last_price for one in question.unsettled}
-    if question.event.exclusive:
-        prices = _divide(PRICE_SCALE - question.event.price_sum, last)
+def _office(job: Job) -> Office:
+    """Return the granter's access. A step is repeated later, so it waits for the catalogue."""
+
+    def wait(reason: str) -> None:
+        _log.warning("request_waits", id=job.request.id, reason=reason)
+        raise NotYetError(DATABASE_FAILS)
+
+    return Office(job.client, OpenCatalogue(job.store.database), job.client.cluster_id, wait)
+
+
+async def _plan_result(job: Job, question: Question, asked: QuestionResult) -> Action:
+    office, event, evidence = _office(job), question.event.number, asked.evidence.strip() or None
+    if len(question.markets) < question.event.markets:
+        price = PRICE_SCALE if asked.winner else 0
+        plan = partial(plan_markets, office, event, _names(question.markets), price, evidence)
     else:
-        prices = {market: price or PRICE_SCALE // 2 for market, price in last.items()}
-    before = await _proposed(job, question)
-    steps = await steps_for(job.client, prices, exclusive=False)
-    # A proposed winner comes first: it must not become final beside the new prices.
-    steps.sort(key=lambda one: -before.get(one.market, 0))
-    await _take(job, question, steps, CANCELLED)
-
-
-def _divide(total: int, last_prices: Mapping[int, int]) -> dict[int, int]:
-    """Return prices near the last ones that add up to `total`. A last price of 0 is none."""
-    untraded = sum(not one for one in last_prices.values())
-    usual = max(1, (total - sum(last_prices.values())) // max(1, untraded))
-    weights = {market: price or usual for market, price in last_prices.items()}
-    prices = {market: total * one // sum(weights.values()) for market, one in weights.items()}
-    if prices:
-        prices[min(prices, key=prices.__getitem__)] += total - sum(prices.values())
-    return prices
+        winners = [f"#{asked.winner}" if asked.winner else "none"]
+        plan = partial(plan_winner, office, event, winners, evidence)
+    try:
+        return await plan()
+    except ContradictionError as error:
+        if job.request.action != "correct":
+            raise RequestError("that contradicts another result of this match") from error
+        # Moderators correct a match market by market, so the others wait as disputes meanwhile.
+        for market in error.markets:
+            with _retrying_transient_rejections():
+                await job.client.resolving.dispute(market, bytes(EVIDENCE_SIZE))
+        return await plan()
 
 
 async def _close(job: Job, question: Question) -> None:
-    for market in question.trading:
-        try:
-            await job.client.admin.close_market(market.number)
-        except RejectedError as error:
-            if error.code is not Code.MARKET_STATE_INVALID:  # Otherwise its timer was first.
-                raise
+    if not question.trading:
+        return
+    is_part = len(question.markets) < question.event.markets
+    markets = _names(question.trading) if is_part else []
+    with _retrying_transient_rejections():  # Its timer may be first.
+        await sign(_office(job), await plan_close(_office(job), question.event.number, markets))
 
 
-async def _proposed(job: Job, question: Question) -> dict[int, int]:
-    return {
-        one.number: price
-        for one in question.unsettled
-        if (price := proposed_price(await job.client.queries.resolution(one.number))) is not None
-    }
-
-
-async def _take(job: Job, question: Question, steps: list[Step], evidence: str) -> None:
-    digest = evidence_hash(evidence) if evidence else bytes(EVIDENCE_SIZE)
-
-    def keep_evidence(transaction: Transaction) -> None:
-        for one in steps:
-            write_evidence(transaction, one.market, question.subjects, digest, evidence, one.price)
-
-    if evidence:
-        await job.store.write(keep_evidence)
-    proposed = sorted({*job.request.progress.get("proposed", ()), *(one.market for one in steps)})
-    await job.save(proposed=proposed)
+async def _give(job: Job, question: Question, action: Action) -> None:
+    """Send results. Their evidence and markets are saved first, as a repeat would not know them."""
+    office = _office(job)
+    reviewer, proposed = Reviewer(office), {*job.request.progress.get("proposed", ())}
+    for part in action.parts:
+        if (about := await reviewer.question(part)) and (prices := part.prices(about)):
+            await keep_evidence(office, about, prices, action.evidence)
+            # A winner settles its rivals, which get no proposal.
+            has_winner = question.event.exclusive and PRICE_SCALE in prices.values()
+            proposed |= {market for market, price in prices.items() if price or not has_winner}
+    await job.save(proposed=sorted(proposed))
     with _retrying_transient_rejections():
-        for step in steps:
-            await take(job.client, step, digest)
+        await sign(office, replace(action, evidence=""))
+
+
+def _names(markets: Iterable[MarketRecord]) -> list[str]:
+    return [f"#{market.number}" for market in markets]
 
 
 @contextmanager
 def _retrying_transient_rejections() -> Iterator[None]:
     try:
-        yield
+        try:
+            yield
+        except RejectedStepError as error:
+            raise error.rejections[0] from None
     except RejectedError as error:
         if error.code in _PASSING:
             raise NotYetError(error.explanation) from error

@@ -27,7 +27,7 @@ from quorumbook.cluster.runtime.catalogue.moderation_tables import (
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 
-_DATABASE_FAILS: Final = "the database fails; the granter's log says why"
+DATABASE_FAILS: Final = "the database fails; the granter's log says why"
 _log = structlog.get_logger()
 
 
@@ -102,9 +102,9 @@ async def _run(job: Job, actions: Mapping[str, Action]) -> tuple[State, str]:
     except (RequestError, DeploymentError, ArgumentError) as error:
         return "failed", str(error)
     except DatabaseError as error:  # It may concern only this request, such as a slow query.
-        if job.request.reason != _DATABASE_FAILS:
+        if job.request.reason != DATABASE_FAILS:
             _log.warning("request_waits", id=job.request.id, reason=str(error))
-        return "waiting", _DATABASE_FAILS
+        return "waiting", DATABASE_FAILS
     except ClientError, OtherGranterError:
         raise
     except Exception:  # noqa: BLE001 - one bad row must not keep everybody from their grants

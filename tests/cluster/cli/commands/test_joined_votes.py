@@ -1,13 +1,12 @@
 """A joined vote does the whole command, and shows what it is about in checked words."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from quorumbook.cluster.cli.commands import event_results
 from quorumbook.cluster.cli.commands.options import titles
 from quorumbook.cluster.cli.commands.options.titles import catalogue_of, keep_texts
 from quorumbook.cluster.cli.commands.venue_access import read, trade
@@ -19,9 +18,8 @@ from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.node.confirmation.replica_keys import FILE, read_replica_keys
-from tests.cluster.cli.commands.test_protection import SECOND, VOTED, id_in
+from tests.cluster.cli.commands.test_protection import SECOND, VOTED
 from tests.support.terminal import Terminal
-from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -34,13 +32,14 @@ Who wins the cup?,Eagles,yes,in 30d,The Eagles lift the cup.
 Who wins the race?,Hare,yes,in 30d,
 Who wins the race?,Tortoise,yes,in 30d,
 """
+SEEN = ("--evidence", "Seen.")
 
 
 @contextmanager
-def exchange(folder: Path) -> Iterator[Terminal]:
+def exchange(folder: Path, *more: str) -> Iterator[Terminal]:
     terminal, file = Terminal(folder / "cluster"), folder / "markets.csv"
     file.write_text(MARKETS)
-    options = ("--profile", "dev", "--base-port", str(free_base_port()))
+    options = ("--profile", "dev", "--base-port", str(free_base_port()), *more)
     try:
         terminal("up", "--protect", "--markets", str(file), "--detach", *options)
         yield terminal
@@ -55,8 +54,14 @@ def qb(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Terminal]:
         yield terminal
 
 
+def id_in(message: str) -> str:
+    found = re.search(r"quorumbook (?:confirm|votes join) (\w+)", " ".join(message.split()))
+    assert found is not None, message
+    return found[1]
+
+
 def joined(qb: Terminal, *words: str) -> None:
-    """Let one operator run a command, and another one type only the line that it prints."""
+    """Let one operator run a command, and another one join the vote with the ID that it prints."""
     qb(*SECOND, "votes", "join", id_in(qb(*words, code=VOTED)), "--yes")
     assert qb("votes", "list")["votes"] == []
 
@@ -69,9 +74,9 @@ def results(qb: Terminal, *markets: int) -> list[tuple[str, int]]:
 def test_joined_close_and_correction_reach_every_market(qb: Terminal) -> None:
     joined(qb, "event", "close", "1")
     assert {market["state"] for market in qb("market", "list", "--event", "1")} == {"closed"}
-    joined(qb, "event", "propose", "1", "Owls", "Bears")
+    joined(qb, "result", "1", "Owls", "Bears", *SEEN)
 
-    vote = id_in(qb("event", "correct", "1", "Bears", "Foxes", code=VOTED))
+    vote = id_in(qb("result", "1", "Bears", "Foxes", *SEEN, code=VOTED))
 
     assert results(qb, 1, 2, 3) == [("disputed", 10_000), ("proposed", 10_000), ("disputed", 0)]
     qb(*SECOND, "votes", "join", vote, "--yes")
@@ -80,9 +85,9 @@ def test_joined_close_and_correction_reach_every_market(qb: Terminal) -> None:
 
 def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Terminal) -> None:
     joined(qb, "event", "close", "2")
-    joined(qb, "event", "propose", "2", "Lions")
+    joined(qb, "result", "2", "Lions", *SEEN)
     qb("resolution", "dispute", "4")
-    vote = id_in(qb("event", "correct", "2", "Eagles", "--evidence", "It ended 0:2.", code=VOTED))
+    vote = id_in(qb("result", "2", "Eagles", "--evidence", "It ended 0:2.", code=VOTED))
 
     assert qb("votes", "list")["votes"][0]["about"] == [
         "question: 'Who wins the cup?' (event 2)",
@@ -110,17 +115,22 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
     assert results(qb, 4, 5) == [("proposed", 0), ("proposed", 10_000)]
 
 
-def test_payout_at_once_is_refused_before_its_vote_and_the_event_can_be_voided(
-    qb: Terminal,
-) -> None:
-    joined(qb, "event", "close", "3")
-
-    assert "quorumbook event void" in qb("market", "void", "6", code=1)
-    assert "quorumbook resolution propose" in qb("market", "resolve", "6", "1", code=1)
-    assert "quorumbook event propose" in qb("event", "resolve", "3", "6", code=1)
-    joined(qb, "event", "void", "3")
+def test_joined_void_reaches_every_market(qb: Terminal) -> None:
+    joined(qb, "result", "3", "--void", *SEEN)
 
     assert results(qb, 6, 7) == [("proposed", 5_000), ("proposed", 5_000)]
+
+
+def test_signature_is_withdrawn_by_its_signer_and_refused_by_another_operator(qb: Terminal) -> None:
+    event, (market,) = new_markets(qb, "Is it signed?", "Signed")
+    for ending in (("votes", "withdraw"), (*SECOND, "votes", "refuse")):
+        vote = id_in(qb("result", event, "yes", *SEEN, code=VOTED))
+        assert "so you can withdraw it" in qb("votes", "refuse", vote, code=1)
+
+        qb(*ending, vote)
+
+        assert "no action" in qb(*SECOND, "confirm", vote, "--yes", code=1)
+        assert qb("market", "show", market)["state"] == "halted"
 
 
 def test_joined_name_has_its_full_title(qb: Terminal) -> None:
@@ -158,7 +168,7 @@ def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
     event, (market,) = new_markets(qb, "league #7", name)
     rewrite(qb, market, title="Owls v Foxes", resolver_rule='{"teams": ["Owls", "Foxes"]}')
     joined(qb, "event", "close", event)
-    qb("event", "propose", event, "yes", code=VOTED)
+    qb("result", event, "yes", *SEEN, code=VOTED)
 
     honest = qb("votes", "list")["votes"][0]["about"]
     rewrite(qb, market, title="Foxes v Owls")
@@ -170,7 +180,7 @@ def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
     assert honest == [
         f"question: 'Owls v Foxes' (event {event})",
         f"answer: YES for 'Owls v Foxes' (market {market}), where YES is 'Owls' and NO is 'Foxes'",
-        "evidence: none",
+        "evidence, with the hash in the vote: 'Seen.'",
     ]
     mark = f"NOT CONFIRMED BY THE LOG: the catalogue calls market {market} 'Foxes v Owls'"
     assert with_swapped_title == [*honest, f"{mark}, not 'Owls v Foxes'"]
@@ -247,7 +257,7 @@ def test_joining_operator_reads_which_rival_holds_up_a_winner(qb: Terminal) -> N
     wrong, right = (str(qb("market", "create", event, name)["market"]) for name in ("Ants", "Bees"))
     qb("market", "terms", wrong, "--challenge", "2h")
     joined(qb, "event", "close", event)
-    joined(qb, "event", "propose", event, "Ants")
+    joined(qb, "result", event, "Ants", *SEEN)
     qb("resolution", "dispute", wrong)
     stays = f"'Ants' (market {wrong}) stays as it is, and"
 
@@ -268,34 +278,13 @@ def test_joining_operator_reads_which_rival_holds_up_a_winner(qb: Terminal) -> N
     ]
 
 
-def test_late_market_does_not_keep_the_others_from_being_disputed(
-    qb: Terminal, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    event, (early, late) = new_markets(qb, "Who is on time?", "Early", "Late")
-    qb("market", "terms", early, "--challenge", "8s")
-    joined(qb, "event", "close", event)
-    joined(qb, "event", "propose", event, "none")
-
-    def trade_after_the_payout(*arguments: Any) -> object:
-        wait_until(
-            lambda: read(qb.data, lambda client: client.queries.resolution(int(early))) is None
-        )
-        return trade(*arguments)
-
-    monkeypatch.setattr(event_results, "trade", trade_after_the_payout)
-    refusal = qb("event", "correct", event, "Early", "Late", code=1)
-
-    assert f"no vote was cast, because the dispute of market {early}" in refusal
-    assert results(qb, int(late)) == [("disputed", 0)]
-
-
 def test_joining_operator_reads_that_a_result_pays_at_once(qb: Terminal) -> None:
     event, (market,) = new_markets(qb, "Is it disputed?", "Disputed")
     qb("market", "terms", market, "--challenge", "50s")
     joined(qb, "event", "close", event)
-    joined(qb, "event", "propose", event, "yes")
+    joined(qb, "result", event, "yes", *SEEN)
     qb("resolution", "dispute", market)
-    qb("event", "correct", event, "yes", "--yes", code=VOTED)
+    qb("result", event, "yes", "--yes", *SEEN, code=VOTED)
 
     about = qb("votes", "list")["votes"][0]["about"]
     qb("votes", "withdraw")
@@ -306,18 +295,13 @@ def test_joining_operator_reads_that_a_result_pays_at_once(qb: Terminal) -> None
     ]
 
 
-def test_waiting_correction_stops_the_wrong_result_under_older_rules(tmp_path: Path) -> None:
-    with exchange(tmp_path) as qb:
+def test_waiting_correction_stops_the_wrong_result_under_rules_9(tmp_path: Path) -> None:
+    with exchange(tmp_path, "--rules", "9") as qb:
         event, (market,) = new_markets(qb, "Does it snow?", "Snow")
-        joined(qb, "event", "close", event)
-        joined(qb, "event", "propose", event, "yes")
-        vote = id_in(qb("event", "correct", event, "no", code=VOTED))
+        joined(qb, "result", event, "yes", *SEEN)
+        vote = id_in(qb("result", event, "no", *SEEN, code=VOTED))
 
         assert results(qb, int(market)) == [("disputed", 10_000)]
         qb(*SECOND, "votes", "join", vote, "--yes")
         assert results(qb, int(market)) == [("proposed", 0)]
-
-        for outcome in ("4", "5"):
-            joined(qb, "market", "close", outcome)
-        joined(qb, "event", "propose", "2", "Lions")
-        assert "resolution dispute" in qb("event", "correct", "2", "Eagles", code=1)
+        assert "rules 10" in qb("result", event, "--withdraw", *SEEN, code=1)

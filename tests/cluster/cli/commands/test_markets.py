@@ -51,15 +51,13 @@ def test_resolving_twice_reports_that_the_result_is_final(qb: Terminal) -> None:
     for step in ("open", "close"):
         for market in (ajax, bari):
             qb("market", step, market)
-    qb("event", "resolve", event, ajax)
+    qb("result", event, ajax, "--evidence", "2:1")
     wait_until(lambda: qb("market", "show", bari)["state"] == "resolved")
 
     for winner in (ajax, bari):
-        reason = qb("event", "resolve", event, winner, code=1)
-        assert f"event {event} is already resolved: market {ajax} (Ajax) has won" in reason
+        reason = qb("result", event, winner, "--evidence", "2:1", code=1)
+        assert f"event {event} is resolved, and that is final" in reason
     for words in (
-        ("market", "resolve", bari, "1"),
-        ("market", "void", bari),
         ("market", "open", bari),
         ("resolution", "propose", bari, "1"),
         ("resolution", "dispute", bari),

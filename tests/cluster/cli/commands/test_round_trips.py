@@ -103,8 +103,8 @@ def test_failed_event_ends_the_import_and_earlier_ones_open(
     ("words", "state"),
     [
         (("event", "halt", "Halt"), "halted"),
-        (("result", "Final", "Runner 7", "--evidence", "Seen."), "closed"),
-        (("result", "Storm", "--void", "--evidence", "Seen."), "closed"),
+        (("result", "Final", "Runner 7", "--evidence", "Seen."), "halted"),
+        (("result", "Storm", "--void", "--evidence", "Seen."), "halted"),
     ],
 )
 def test_action_on_a_wide_event_takes_few_round_trips(
@@ -117,14 +117,14 @@ def test_action_on_a_wide_event_takes_few_round_trips(
     assert states(terminal, event) == {state}
 
 
-@pytest.mark.parametrize("words", [("propose", "Marathon", "none"), ("void", "Slalom")])
+@pytest.mark.parametrize("words", [("Marathon", "none"), ("Slalom", "--void")])
 def test_proposal_for_a_wide_event_takes_few_round_trips(
     terminal: Terminal, words: tuple[str, ...]
 ) -> None:
-    terminal("market", "import", race(terminal, words[1], exclusive=""))
-    terminal("event", "close", words[1])
-    done, waits = counted(terminal, "event", *words)
-    assert (len(done["results"]), bool(done["final_at_ns"])) == (MARKETS, True)
+    terminal("market", "import", race(terminal, words[0], exclusive=""))
+    terminal("event", "close", words[0])
+    done, waits = counted(terminal, "result", *words, "--evidence", "Seen.")
+    assert (len(done["payouts"]), bool(done["final_at_ns"])) == (MARKETS, True)
     assert waits.round_trips < MARKETS
 
 

@@ -44,7 +44,7 @@ def test_market_is_created_traded_resolved_and_paid_out(
     qb("market", "halt", market)
     qb("market", "open", market)
     qb("market", "close", market)
-    qb("market", "resolve", market, "1")
+    qb("resolution", "propose", market, "1")
     wait_until(lambda: qb("account", "show", "alice")["cash_free"] == 102_400_000)
     rejected = qb(*place, "bob", *["--buy", "no", "--price", "0.5", "--shares", "1"], code=1)
 

@@ -144,7 +144,7 @@ def test_second_person_sees_what_a_thief_has_changed_in_the_catalogue(team: Team
     assert f"answer: YES for 'Owls' (market {owls})" in waiting["review"]["effects"]
     assert sum("NOT CONFIRMED" in line for line in waiting["review"]["differences"]) == 3
     team.operators("confirm", waiting["id"], "--yes")
-    assert team.state(owls) == "closed"
+    assert team.state(owls) == "halted"
 
 
 def test_forged_rules_of_the_whole_event_are_a_difference(team: Team) -> None:

@@ -59,7 +59,7 @@ def test_winnings_and_a_withdrawal_reach_the_vault(qb: Operators) -> None:
     market = qb("market", "create", "1", "Snow", "--open")["market"]
     trade(qb, market)
     qb("market", "close", str(market))
-    qb("market", "resolve", str(market), "1")
+    qb("resolution", "propose", str(market), "1")
     qb("account", "withdraw", "alice", "20")
 
     assert settled_cash(qb) == before + (6 - 20) * USDC

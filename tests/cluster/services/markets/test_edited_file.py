@@ -96,7 +96,7 @@ def test_removed_rows_keep_their_quotes(exchange: Running) -> None:
 def test_changed_row_that_creates_nothing_is_named(exchange: Running) -> None:
     assert ", line " not in exchange.up(GOOD)
     exchange.terminal("event", "close", "3")
-    exchange.terminal("event", "propose", "3", "yes")
+    exchange.terminal("result", "3", "yes", "--evidence", "Seen.")
     wait_until(lambda: exchange.terminal("market", "list")[4]["state"] == "resolved")
     text = GOOD.replace("30d", "60d").replace("01-06", "01-13")
 

@@ -33,6 +33,7 @@ from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.integration
 FED = "Will the Fed cut rates by 25 basis points or more in January 2027?"
+SEEN = ("--evidence", "https://example.org/finish")
 PNG = b"\x89PNG\r\n\x1a\n"
 
 
@@ -98,8 +99,8 @@ def test_second_import_adds_what_is_missing_and_changes_nothing_else(
 ) -> None:
     text = "event,market,challenge\nWeek,Monday,0\nWeek,Tusday,0\nWeek,Friday,0\n"
     imported(terminal, tmp_path, text)
-    for words in (("close", "Monday"), ("resolve", "Monday", "1"), ("halt", "Friday")):
-        terminal("market", *words)
+    terminal("result", "Week", "yes", "--market", "Monday", *SEEN)
+    terminal("market", "halt", "Friday")
     terminal("web", "describe", "market", "Tusday", "--title", "Tuesday")
     again = imported(terminal, tmp_path, text + "WEEK,Sunday,0\n")
     assert [one["new"] for one in again["markets"]] == [False, False, False, True]
@@ -168,7 +169,7 @@ def test_edit_that_could_change_a_result_is_refused_until_the_payout(
     ):
         assert import_rule(terminal, tmp_path, "Goals", edit)["notes"] == []
     terminal("market", "close", "Goals")
-    terminal("market", "resolve", "Goals", "1")
+    terminal("resolution", "propose", "Goals", "1")
     wait_until(lambda: states(terminal, "Goals") == ["resolved"])
     assert import_rule(terminal, tmp_path, "Goals", ("2.5", "3.5"))["new"] == 0
 
@@ -257,20 +258,32 @@ def test_wrong_winner_is_corrected_before_anything_is_paid(
         terminal("account", "create", name, "--deposit", "100")
         order = ("--market", markets[0], "--buy", outcome, "--price", "0.5", "--shares", "10")
         terminal("order", "place", name, *order)
-    assert "event close" in terminal("event", "propose", "Derby", "Ann", code=1)
-    assert terminal("event", "close", "Derby")["at_stake_micro_usdc"] == 10_000_000
-    assert "no proposed result" in terminal("event", "correct", "Derby", "Ann", code=1)
-    first = terminal("event", "propose", "Derby", "ann")
-    assert terminal("event", "propose", "Derby", "Ann") == first
-    assert "event correct" in terminal("event", "propose", "Derby", "Bob", code=1)
-    assert terminal("event", "correct", "Derby", "Bob")["final_at_ns"] > first["final_at_ns"]
+    first = terminal("result", "Derby", "ann", *SEEN)
+    assert states(terminal, "Derby") == ["halted"] * 3
+    assert terminal("result", "Derby", "Ann", *SEEN) == {"executed": False}
+    assert terminal("result", "Derby", "Bob", *SEEN)["final_at_ns"] > first["final_at_ns"]
     assert proposals(terminal, markets) == [0, 10_000, None]
+    assert terminal("event", "close", "Derby")["at_stake_micro_usdc"] == 10_000_000
     terminal("resolution", "dispute", markets[1])
-    terminal("event", "correct", "Derby", "Cy")
+    terminal("result", "Derby", "Cy", *SEEN)
     assert proposals(terminal, markets) == [0, 0, 10_000]
-    terminal("event", "correct", "Derby", "Bob")
+    terminal("result", "Derby", "Bob", *SEEN)
     assert proposals(terminal, markets) == [0, 10_000, 0]
     assert states(terminal, "Derby") == ["closed"] * 3
+
+
+def test_result_on_the_wrong_event_is_withdrawn_and_the_event_trades_again(
+    terminal: Terminal, tmp_path: Path
+) -> None:
+    markets = race(terminal, tmp_path, "Oaks")
+    terminal("result", "Oaks", "Ann", *SEEN)
+
+    withdrawn = terminal("result", "Oaks", "--withdraw", "--evidence", "That was the Derby.")
+
+    assert f"it withdraws YES for 'Ann' (market {markets[0]})" in withdrawn["effects"]
+    assert (proposals(terminal, markets), states(terminal, "Oaks")) == ([None] * 3, ["halted"] * 3)
+    terminal("event", "open", "Oaks")
+    assert states(terminal, "Oaks") == ["open"] * 3
 
 
 def test_cancelled_event_with_a_window_pays_equal_prices(
@@ -278,7 +291,6 @@ def test_cancelled_event_with_a_window_pays_equal_prices(
 ) -> None:
     markets = race(terminal, tmp_path, "Rained off", challenge="1s")
     terminal("event", "close", "Rained off")
-    assert "instead of voiding" in terminal("market", "void", markets[0], code=1)
     for market, price in zip(markets, ("0.3333", "0.3333", "0.3334"), strict=True):
         terminal("resolution", "propose", market, price)
     wait_until(lambda: states(terminal, "Rained off") == ["resolved"] * 3)
@@ -286,10 +298,9 @@ def test_cancelled_event_with_a_window_pays_equal_prices(
 
 def test_result_without_a_window_is_final_at_once(terminal: Terminal, tmp_path: Path) -> None:
     imported(terminal, tmp_path, "event,market,challenge\nSnow,Will it snow?,0\n")
-    terminal("event", "close", "Snow")
-    assert terminal("event", "propose", "Snow", "no")["results"][0]["price"] == 0
+    assert terminal("result", "Snow", "no", *SEEN)["payouts"][0]["price"] == 0
     wait_until(lambda: states(terminal, "Snow") == ["resolved"])
-    assert "that is final" in terminal("event", "correct", "Snow", "yes", code=1)
+    assert "that is final" in terminal("result", "Snow", "yes", *SEEN, code=1)
 
 
 @pytest.mark.parametrize(("answer", "state"), [("n", "closed"), ("y", "resolved")])
@@ -301,12 +312,12 @@ def test_final_step_asks_in_a_terminal(
     terminal("event", "close", name)
     keyboard, device = pty.openpty()
     os.write(keyboard, f"{answer}\n".encode())
-    words = ("event", "propose", name, "Bob", "--data", str(terminal.data))
+    words = ("result", name, "Bob", *SEEN, "--data", str(terminal.data))
     program = [str(Path(sys.executable).with_name("quorumbook")), *words]
     done = subprocess.run(program, stdin=device, capture_output=True, text=True, check=False)
     os.close(keyboard)
     os.close(device)
-    assert all(part in done.stderr for part in ("Bob -> YES", "USDC at stake", "[y/N]")), done
+    assert all(part in done.stderr for part in ("YES for 'Bob'", "PAYS AT ONCE", "[y/N]")), done
     wait_until(lambda: states(terminal, name) == [state] * 3)
 
 

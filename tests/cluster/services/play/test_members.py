@@ -100,7 +100,7 @@ def bet(market: int, yes: Browser, no: Browser, shares: int) -> None:
 
 def pay_yes(exchange: PlayExchange, market: int) -> None:
     exchange.terminal("market", "close", str(market))
-    exchange.terminal("market", "resolve", str(market), "1")
+    exchange.terminal("resolution", "propose", str(market), "1")
 
 
 def leaders(member: Browser, query: str = "") -> dict[str, tuple[str, str]]:

@@ -127,7 +127,7 @@ def test_winner_is_paid_after_a_freeze_at_the_prices_that_operators_sign(qb: Ter
         pass_time(web3, 3 * 86_400)
     qb("settlement", "freeze", *wallet)
     qb("market", "close", market)
-    qb("market", "resolve", market, "1")
+    qb("resolution", "propose", market, "1")
 
     file = str(qb.data / "prices.json")
     assert qb("settlement", "prices", "prepare", file)["prices"] == [[int(market), 10_000]]

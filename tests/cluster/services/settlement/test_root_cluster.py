@@ -81,7 +81,7 @@ def test_money_goes_from_deposit_to_claim_although_settlers_lose_their_files(qb:
     for number in (1, 2):
         kill_and_lose_files(qb, number)
     qb("market", "close", market)
-    qb("market", "resolve", market, "1")
+    qb("resolution", "propose", market, "1")
     wait_until(lambda: qb("account", "show", "alice")["cash_free"] == 55_000_000)
     qb("account", "withdraw", "alice", "55")
     qb("up", "--detach")

@@ -234,7 +234,7 @@ def test_positions_have_titles_and_payouts_are_shown(desk: Desk) -> None:
     desk.venue.terminal("market", "close", str(desk.market))
     wait_until(lambda: desk.call("get_market", market=desk.market)["state"] == "closed")
     assert "has closed" in desk.call("close_position")["sales"][0]["reason"]
-    desk.venue.terminal("market", "resolve", str(desk.market), "1")
+    desk.venue.terminal("resolution", "propose", str(desk.market), "1")
     wait_until(lambda: desk.call("list_positions").get("payouts"))
     (payout,) = desk.call("list_fills", market=desk.market)["payouts"]
     assert (payout["paid_usdc"], payout["untrusted"]) == ("10", position["untrusted"])

@@ -125,5 +125,5 @@ def test_operator_page_shows_revenue_and_the_money_at_stake(
         page.set_viewport_size({"width": width, "height": 900})
         assert page.evaluate("document.documentElement.scrollWidth") == width
         assert Axe().run(page).response["violations"] == []
-    type_in(venue.terminal, "market", "resolve", str(market), "1")
+    type_in(venue.terminal, "resolution", "propose", str(market), "1")
     visitor.leave()

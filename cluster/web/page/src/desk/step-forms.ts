@@ -55,6 +55,7 @@ const select = (name: string, label: string, all: Option[]): TemplateResult =>
 const longText = (name: string, label: string, hint: string): TemplateResult =>
   html`<label>${label}<textarea name=${name} rows="3" required></textarea></label><small>${hint}</small>`;
 
+const withResult = (question: Question): Market[] => unsettled(question).filter((market) => market.result !== null);
 const evidence = longText('evidence', 'Evidence', 'Say what has happened, with a link. All traders can read it.');
 const allOrOne = (markets: Market[]): TemplateResult | string =>
   markets.length > 1 ? select('market', 'Markets', [['', 'All of them'], ...optionsOf(markets)]) : '';
@@ -163,6 +164,14 @@ export const STEPS = {
       html`${allOrOne(disputable(question))}
       ${longText('reason', 'Reason', 'Nothing is paid until the result is given again.')}`,
     wanted: (form) => ({ step: 'dispute', reason: text(form, 'reason'), markets: oneOrNone(form) }),
+  },
+  withdraw: {
+    name: 'Withdraw the result',
+    isOffered: (question) => withResult(question).length > 0,
+    fields: (question) =>
+      html`${allOrOne(withResult(question))}
+      ${longText('reason', 'Reason', 'The markets stay halted until you open them again.')}`,
+    wanted: (form) => ({ step: 'withdraw', reason: text(form, 'reason'), markets: oneOrNone(form) }),
   },
   halt: {
     name: 'Halt',

@@ -33,7 +33,7 @@ from tests.cluster.services.markets.life.world import (
     ONE,
     OPERATORS,
     STAFF,
-    Scene,
+    Setup,
     opened,
 )
 from tests.support.engine.protected_venue import CASH
@@ -50,7 +50,7 @@ seconds = st.sampled_from(["confirms", "confirms", "confirms", "waits", "waits",
 
 
 def of_kind(*kinds):
-    return precondition(lambda life: life.scene.kind in kinds)
+    return precondition(lambda life: life.setup.kind in kinds)
 
 
 class Life(RuleBasedStateMachine):
@@ -75,8 +75,8 @@ class Life(RuleBasedStateMachine):
     def list_event(self, kind, of_staff, protected, limit, ends_void):
         self.ends_void = ends_void
         of_staff = of_staff and kind not in FROM_FEEDS
-        self.scene = Scene(kind, of_staff, protected, limit, self.rules_version)
-        self.world = self.runner.run(self.stack.enter_async_context(opened(self.scene)))
+        self.setup = Setup(kind, of_staff, protected, limit, self.rules_version)
+        self.world = self.runner.run(self.stack.enter_async_context(opened(self.setup)))
         self.walk = Walk(self.world)
         self.people = STAFF * 3 * of_staff + OPERATORS
 
@@ -113,7 +113,7 @@ class Life(RuleBasedStateMachine):
         event(f"{verb} is {'refused' if refusal else 'taken'}")
 
     def names(self, chosen):
-        return list(dict.fromkeys(_at(NAMES[self.scene.kind], place) for place in chosen))
+        return list(dict.fromkeys(_at(NAMES[self.setup.kind], place) for place in chosen))
 
     def market(self, place):
         return _at(self.world.numbers, place)
@@ -127,7 +127,7 @@ class Life(RuleBasedStateMachine):
         prices = (5_000, 8_000) if trips_breaker else (5_000,)
         self.run(partial(self.walk.trade, self.market(place), prices))
 
-    @precondition(lambda life: not life.scene.of_staff)
+    @precondition(lambda life: not life.setup.of_staff)
     @rule(place=places)
     def bet_on_parlay(self, place):
         self.run(partial(self.walk.bet_on_parlay, self.market(place)))
@@ -144,12 +144,12 @@ class Life(RuleBasedStateMachine):
     def open_past_planner(self, place):
         self.run(partial(self.walk.open_past_planner, self.market(place)))
 
-    @precondition(lambda life: not life.scene.of_staff)
+    @precondition(lambda life: not life.setup.of_staff)
     @rule(place=places, wins=st.booleans())
     def attest(self, place, wins):
         self.run(partial(self.walk.attest, self.market(place), ONE * wins))
 
-    @precondition(lambda life: not life.scene.protected)
+    @precondition(lambda life: not life.setup.protected)
     @rule(action=st.sampled_from(["resolve", "correct"]), place=places, wins=st.booleans())
     def moderate(self, action, place, wins):
         self.run(partial(self.walk.moderate, action, self.market(place), wins))
@@ -218,15 +218,18 @@ class Life(RuleBasedStateMachine):
     @rule(who=places, second=seconds, place=places, price=st.sampled_from([0, ONE, ONE // 2]))
     def settle_one_market(self, who, second, place, price):
         market = self.market(place)
-        if self.world.event_of[market] == EVENT and self.scene.kind in MATCHES:
+        if self.world.event_of[market] == EVENT and self.setup.kind in MATCHES:
             market = self.world.numbers[-1]
         about = {"markets": [f"#{market}"], "price": price, "evidence": EVIDENCE}
-        self.act(who, second, "settle", partial(results.plan_markets, event=EVENT, **about))
+        plan = partial(results.plan_markets, event=EVENT, **about)
+        is_spread = market == self.world.numbers[-2]
+        ends_match = self.setup.kind in FROM_FEEDS and (price == 0 or (is_spread and price == ONE))
+        self.act(who, second, "settle", plan, ends_match=ends_match)
 
     @of_kind("cup", "round")
     @rule(who=places, second=seconds, chosen=st.lists(places, min_size=1, max_size=2))
     def name_winners(self, who, second, chosen):
-        winners = self.names(chosen if self.scene.kind == "round" else chosen[:1])
+        winners = self.names(chosen if self.setup.kind == "round" else chosen[:1])
         plan = partial(results.plan_winner, event=EVENT, winners=winners, evidence=EVIDENCE)
         self.act(who, second, "winner", plan)
 
@@ -239,7 +242,7 @@ class Life(RuleBasedStateMachine):
         slip=st.sampled_from([None, None, None, 0, 1]),
     )
     def give_result_of_match(self, who, second, score, parts, slip):
-        (home, away), kind = score, self.scene.kind
+        (home, away), kind = score, self.setup.kind
         winner = "Draw" if home == away and kind == "football" else NAMES[kind][home < away]
         winners = [] if parts == "lines" else [winner if slip is None else NAMES[kind][slip]]
         score, answers = (None if parts == "winner" else score), {}
@@ -253,12 +256,21 @@ class Life(RuleBasedStateMachine):
     @rule(who=places, second=seconds)
     def void(self, who, second):
         plan = partial(results.plan_void, event=EVENT, evidence=EVIDENCE)
-        self.act(who, second, "void", plan, ends_match=self.scene.kind in MATCHES)
+        self.act(who, second, "void", plan, ends_match=self.setup.kind in MATCHES)
 
     @rule(who=places, chosen=some_places)
     def dispute(self, who, chosen):
         about = {"reason": "It is wrong.", "markets": self.names(chosen)}
         self.act(who, "waits", "dispute", partial(results.plan_dispute, event=EVENT, **about))
+
+    @rule(who=places, second=seconds, chosen=some_places)
+    def withdraw_result(self, who, second, chosen):
+        about = {"reason": "It was another event.", "markets": self.names(chosen)}
+        self.act(who, second, "withdraw", partial(results.plan_withdrawal, event=EVENT, **about))
+
+    @rule(who=places, place=st.sampled_from([0, -1]))
+    def end_vote(self, who, place):
+        self.run(partial(self.walk.end_vote, _at(self.people, who), place))
 
     def teardown(self):
         try:
@@ -274,7 +286,7 @@ class Life(RuleBasedStateMachine):
         self.run(walk.require_to_do, 25_000)
         teams = [n for n in walk.unpaid if walk.seen[n].name and n not in walk.out]
         plan, verb = partial(results.plan_void, event=EVENT, evidence=EVIDENCE), "void"
-        if teams and self.scene.kind not in MATCHES and not self.ends_void:
+        if teams and self.setup.kind not in MATCHES and not self.ends_void:
             about = {"winners": [f"#{teams[0]}"], "evidence": EVIDENCE}
             plan, verb = partial(results.plan_winner, event=EVENT, **about), "winner"
         if walk.unpaid:
@@ -297,6 +309,5 @@ def check(machine):
     run_state_machine_as_test(machine, settings=chosen)
 
 
-@pytest.mark.xfail(raises=BrokenPromiseError, strict=True, reason="The faults are not repaired.")
 def test_every_promise_holds():
     check(Life)

@@ -2,13 +2,16 @@
 
 import re
 from collections import Counter
+from contextlib import suppress
 from dataclasses import dataclass
 from itertools import product
 
+from quorumbook.client import RejectedError
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.life.needs import needs
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.signing import sign
+from quorumbook.cluster.services.markets.life.waiting import end_signature, waiting
 from quorumbook.node.domain.terms import MarketState
 from tests.cluster.services.markets.life.world import (
     BYSTANDER,
@@ -78,7 +81,7 @@ class Walk:
     """The steps so far in one world."""
 
     def __init__(self, world):
-        self.world, self.scene, self.seen = world, world.scene, world.markets()
+        self.world, self.setup, self.seen = world, world.setup, world.markets()
         self.ballots = {}
         # By market: the price that was confirmed, and the earliest time of its payout.
         self.promised, self.not_before = {}, {}
@@ -98,7 +101,7 @@ class Walk:
             lots = await self.world.trade(market, price)
             self.lots[market] += lots
             self.spent += lots * price
-        self.may_be_disputed |= self.scene.staff_limit < CASH
+        self.may_be_disputed |= self.setup.staff_limit < CASH
         self.check("a trade")
 
     async def bet_on_parlay(self, market):
@@ -148,7 +151,7 @@ class Walk:
         if request.state == "done":
             prices = {n: ONE * (n == body["winner"]) for n in ([market] if is_part else pool)}
             self._promise({n: prices[n] for n in prices if before[n].state not in FINAL}, "winner")
-            self.is_match_over |= self.scene.kind in MATCHES and event == EVENT
+            self.is_match_over |= self.setup.kind in MATCHES and event == EVENT
             self._require_one_score(before)
         else:
             require(after == before, "whole", f"{action} has failed: {request.reason}")
@@ -175,7 +178,7 @@ class Walk:
             is_same = (after, left) == (before, votes)
             require(is_same, "whole", f"{verb} has changed something, and says: {failure}")
             return failure
-        self.may_be_disputed |= self.scene.of_staff and who in OPERATORS
+        self.may_be_disputed |= self.setup.of_staff and who in OPERATORS
         prices = {payout.market: payout.price for payout in shown.payouts}
         first = self._first_ballot(who, action, votes)
         ballot = Ballot(who, verb, {*action.commands}, prices, ends_match)
@@ -193,6 +196,21 @@ class Walk:
             self._check_done(ballot, first, before, after)
         self.check(ballot.verb)
         return ""
+
+    async def end_vote(self, who, place):
+        """Withdraw a signature of one's own, or refuse another person's."""
+        office, before, votes = await self.world.office(who), self.seen, self.world.votes()
+        if not (found := await waiting(office)):
+            return
+        chosen = found[place]
+        with suppress(DeploymentError, RejectedError):
+            await end_signature(office, chosen.action.id, is_own=chosen.is_own)
+            left = [vote for vote in self.world.votes() if _is_for(vote, chosen.action)]
+            require(not left, "corrected", f"{left} can still be confirmed")
+        for vote in votes - self.world.votes():
+            is_rude = who in STAFF and vote.who in OPERATORS
+            require(_is_for(vote, chosen.action) and not is_rude, "votes", f"{who} ends {vote}")
+        require(self.world.markets() == before, "named", "the end of a vote changes a market")
 
     def _first_ballot(self, who, action, votes):
         others = [vote for vote in votes if vote.who != who and _is_for(vote, action)]
@@ -257,7 +275,7 @@ class Walk:
             self._require_one_score(before)
         if ballot.prices and first and first.who in STAFF:
             at_stake = sum(self.lots[number] for number in ballot.prices) * ONE
-            require(at_stake <= self.scene.staff_limit, "limit", f"they decide {at_stake}")
+            require(at_stake <= self.setup.staff_limit, "limit", f"they decide {at_stake}")
 
     def hold(self, markets):
         """Note that somebody was told that these markets are halted now."""
@@ -284,16 +302,16 @@ class Walk:
 
     def _exclusive(self):
         """Return the markets of which exactly one wins."""
-        if self.scene.kind in {"round", "match"}:
+        if self.setup.kind in {"round", "match"}:
             return []
         return [number for number in self.world.numbers if self.world.event_of[number] == EVENT]
 
     def _known(self):
         """Return the markets whose result somebody knows."""
-        waiting = [self.ballots[vote] for vote in self.world.votes() & self.ballots.keys()]
-        if self.is_match_over or any(ballot.ends_match for ballot in waiting):
+        signed = [self.ballots[vote] for vote in self.world.votes() & self.ballots.keys()]
+        if self.is_match_over or any(ballot.ends_match for ballot in signed):
             return {*self.world.numbers}
-        return {*self.promised, *(number for ballot in waiting for number in ballot.prices)}
+        return {*self.promised, *(number for ballot in signed for number in ballot.prices)}
 
     def check(self, cause):
         """Check the promises that hold at all times."""
@@ -320,8 +338,11 @@ class Walk:
 
     def _require_one_score(self, before):
         after = self.world.markets()
-        standing = {n: price for n, price in self.promised.items() if not after[n].disputed}
-        if self.scene.kind in FROM_FEEDS and after != before:
+        given = {number for number in after if after[number].price is not None}
+        standing = {
+            n: self.promised[n] for n in given & self.promised.keys() if not after[n].disputed
+        }
+        if self.setup.kind in FROM_FEEDS and after != before:
             require(self._fit(standing, product(range(6), repeat=2)), "score", f"it has {standing}")
 
     def _fit(self, prices, scores):

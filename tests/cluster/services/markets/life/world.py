@@ -65,7 +65,7 @@ LOTS = 1_000
 """The size of each trade. Ten USDC are then at stake."""
 
 
-class Scene(NamedTuple):
+class Setup(NamedTuple):
     """What is listed, by whom, and on which exchange."""
 
     kind: str
@@ -73,6 +73,8 @@ class Scene(NamedTuple):
     protected: bool = False
     staff_limit: int = 100 * CASH
     rules: int = NEWEST_RULES
+    draws: str = "none"
+    """What a draw means in a feed's match with one market."""
 
 
 class Seen(NamedTuple):
@@ -102,11 +104,11 @@ class _Driver(ProtectedVenue):
 
 
 class World:
-    """The exchange of a scene. `opened` makes one."""
+    """The exchange of a setup. `opened` makes one."""
 
-    def __init__(self, scene, stack):
-        self.scene, self._stack, self._clients = scene, stack, {}
-        driver = _Driver(2, scene.rules)
+    def __init__(self, setup, stack):
+        self.setup, self._stack, self._clients = setup, stack, {}
+        driver = _Driver(2, setup.rules)
         public = {name: bytes(key.verify_key) for name, key in KEYS.items()}
         for number, name in enumerate((*TRADERS, "house"), 3):
             driver.deposit(address_of(number), CASH)
@@ -116,7 +118,7 @@ class World:
         for names, role in ((OPERATORS, Role.OPERATOR), (RESOLVERS, Role.RESOLVER)):
             for name in names:
                 driver.execute(basic.KeyGrant(public[name], role))
-        driver.execute(staff.StaffLimitsSet(scene.staff_limit, 0))
+        driver.execute(staff.StaffLimitsSet(setup.staff_limit, 0))
         self._people = {driver.number_of(key): name for name, key in public.items()}
         self.venue = driver.venue
         self.node = SingleNode(venue=self.venue, limits=GatewayLimits(client_percent=1_000))
@@ -126,11 +128,11 @@ class World:
     async def start(self):
         self._port = await self.node.gateway.start("127.0.0.1", 0)
         self._stack.push_async_callback(self.node.gateway.stop)
-        olga, kind = await self.client("olga"), self.scene.kind
+        olga, kind = await self.client("olga"), self.setup.kind
         if kind in FROM_FEEDS:
-            await self._list_from_feed(olga, "market" if kind == "football" else "none")
+            await self._list_from_feed(olga, "market" if kind == "football" else self.setup.draws)
         else:
-            lister = await self.office("sam" if self.scene.of_staff else "olga")
+            lister = await self.office("sam" if self.setup.of_staff else "olga")
             preview = await listings.preview_listing(lister, file.read_form(_rows_of(kind)))
             await listings.publish_listing(lister, preview)
         self.event_of = {market.number: market.event for market in await olga.queries.markets()}
@@ -140,7 +142,7 @@ class World:
                 number, move=1_000, window_ns=60 * SECOND, pause_ns=300 * SECOND
             )
         self._house = (await olga.admin.set_house(address_of(5), 100)).result
-        for name in OPERATORS if self.scene.protected else ():
+        for name in OPERATORS if self.setup.protected else ():
             with suppress(RejectedError):  # The first of the two votes.
                 await (await self.client(name)).admin.protect(2)
 
@@ -286,10 +288,10 @@ class World:
 
 
 @asynccontextmanager
-async def opened(scene):
-    """Yield the world of a scene."""
+async def opened(setup):
+    """Yield the world of a setup."""
     async with AsyncExitStack() as stack:
-        world = World(scene, stack)
+        world = World(setup, stack)
         await world.start()
         yield world
 

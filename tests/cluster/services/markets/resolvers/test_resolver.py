@@ -12,7 +12,6 @@ from aiohttp import web
 from nacl.signing import SigningKey
 
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.cluster.runtime.venue.results import steps_for, take
 from quorumbook.cluster.services.markets.directory import Listed
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.resolvers import json_address, resolver
@@ -228,12 +227,11 @@ async def test_correction_by_an_operator_stands(exchange: Exchange) -> None:
 
 
 @with_exchange
-async def test_event_correct_overrules_resolvers(exchange: Exchange) -> None:
+async def test_correction_overrules_resolvers(exchange: Exchange) -> None:
     file = await closed(exchange, row())
     both = [await start(exchange, file) for _ in range(2)]
     await until_proposed(exchange, 10_000)
-    (step,) = await steps_for(exchange.operator, {1: 0}, exclusive=False)
-    await take(exchange.operator, step, NO_EVIDENCE)
+    await exchange.operator.admin.propose_event(1, [1], [], NO_EVIDENCE)
     await exchange.until(lambda: all(figure(one, "contested_markets") for one in both))
     exchange.ahead_ns = HOUR_NS
     assert await final_price(exchange) == 0
