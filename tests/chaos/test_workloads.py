@@ -1,13 +1,27 @@
 """Workloads: every command that a client can send is sent by some simulated client."""
 
+import struct
 from random import Random
 
+from quorumbook.chaos.simulation.setting import trader_key
+from quorumbook.chaos.simulation.venue_setup import write_accounts
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import BOOKMAKER, OPERATOR, REPLICA, TRADER, write_one
-from quorumbook.chaos.workloads.tournaments import ACCOMPANYING
+from quorumbook.chaos.workloads.tournaments import (
+    ACCOMPANYING,
+    appoint,
+    change_mind,
+    run_tournament,
+    step_twice,
+)
+from quorumbook.chaos.workloads.vaults import SETTLERS
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
+from quorumbook.node.domain.replies import REPLY_RESULT, REPLY_SEQUENCE, REPLY_SIZE
 from quorumbook.node.protocol.command_frames import CommandFrames
+from tests.support.commands import basic as c
+from tests.support.engine.venue_driver import VenueDriver
 
 
 def test_every_command_has_a_workload() -> None:
@@ -45,3 +59,44 @@ def test_workloads_are_drawn_by_weight() -> None:
 
     assert set(seen) == {workload.kind for workload in TRADER}
     assert seen[commands.PLACE] + seen[commands.PLACE_WITH_TERMS] > 1_000
+
+
+def accepted_kinds(replicas):
+    """Run the workloads of tournaments to their ends, in an exchange with these replica keys."""
+    driver, known = VenueDriver(step_ns=1_000_000), Knowledge(0, 6, 3)
+    frames, random, accepted = (
+        CommandFrames(driver.next_sequence[driver.operator]),
+        Random(1),
+        set(),
+    )
+
+    def send() -> None:
+        content = frames.take()
+        while content:
+            size, kind = struct.unpack_from("<ih", content)
+            (reply,) = driver.apply_records([c.record(driver.operator, content[:size])]).replies
+            answer = bytearray(REPLY_SIZE)
+            struct.pack_into("<q", answer, REPLY_SEQUENCE, reply.sequence)
+            struct.pack_into("<q", answer, REPLY_RESULT, reply.result)
+            known.note_reply(bytes(answer))
+            if reply.code == Code.OK:
+                accepted.add(kind)
+            content = content[size:]
+
+    write_accounts(frames, random, known.accounts, replicas, (0, 0))
+    send()
+    for write in (appoint, step_twice, change_mind, *[run_tournament] * 4):
+        write(frames, random, known)
+        send()
+        while known.sequels:
+            known.sequels.popleft()(frames)
+            send()
+    return accepted
+
+
+def test_engine_accepts_every_command_that_accompanies_a_workload() -> None:
+    """A command that is always rejected would show only after hundreds of seeds."""
+    accepted = accepted_kinds([]) | accepted_kinds([*map(trader_key, SETTLERS)])
+
+    others = {commands.EVENT_STEP, commands.MARKETS_PROPOSE, commands.CONVERT}
+    assert {*ACCOMPANYING, *others, commands.MERGE_OUTCOMES} - accepted == set()

@@ -1,4 +1,4 @@
-"""An invariant of resolutions under rules 4, from the events alone."""
+"""An invariant of resolutions, from the events alone."""
 
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -6,7 +6,8 @@ from quorumbook.chaos.checkers.log_event import LogEvent
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
 from quorumbook.chaos.simulation.invariants.rules import RulesInForce
 from quorumbook.node.domain import events as layout
-from quorumbook.node.domain.terms import RESOLVED, RESOLVER
+from quorumbook.node.domain import since
+from quorumbook.node.domain.terms import AUCTION, OPEN, RESOLVED, RESOLVER
 
 if TYPE_CHECKING:
     from quorumbook.chaos.simulation.cluster import Cluster
@@ -21,6 +22,8 @@ class Proposal(NamedTuple):
 
 class ResultsCanBeChallenged(Invariant):
     """No result replaces a proposal whose window is open, and resolvers overrule no operator.
+
+    Since rules 10, no market opens while it has a proposal.
 
     A winner settles the other outcomes of its event at 0, whatever their windows say.
     """
@@ -64,6 +67,14 @@ class ResultsCanBeChallenged(Invariant):
         if key and key not in self._resolvers and self._rules.at(event) >= 4:
             self._held.add(event.stream)
 
+    @on_event(layout.RESOLUTION_WITHDRAWN)
+    def withdrawn(self, event: LogEvent) -> None:
+        """Forget the proposal: the next result has a window of its own."""
+        market = event.stream
+        self.require(market in self._proposals, f"market {market} has no result to withdraw")
+        self._proposals.pop(market, None)
+        self._held.discard(market)
+
     @on_event(layout.ATTESTED)
     def attested(self, event: LogEvent) -> None:
         """Check that no operator or stopper has disputed the market."""
@@ -72,10 +83,13 @@ class ResultsCanBeChallenged(Invariant):
 
     @on_event(layout.MARKET_STATE)
     def moved(self, event: LogEvent) -> None:
-        """Check that a price above 0 is not final before the window ends."""
+        """Check that a market with a result stays shut, and pays nothing before its window ends."""
         market, price = event.stream, event.i32(layout.MARKET_STATE_PRICE)
         proposal = self._proposals.get(market)
-        if proposal and price and event.i32(layout.MARKET_STATE_STATE) == RESOLVED:
+        state = event.i32(layout.MARKET_STATE_STATE)
+        if proposal and self._rules.at(event) >= since.SIGNED_RESULTS_HALT:
+            self.require(state not in {OPEN, AUCTION}, f"market {market} trades after {proposal}")
+        if proposal and price and state == RESOLVED:
             self.require(
                 proposal.final_at_ns <= event.stamp_ns,
                 f"market {market} pays {price} at {event.stamp_ns}, after {proposal}",
