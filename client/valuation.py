@@ -10,10 +10,9 @@ from math import prod
 from typing import Final, NamedTuple
 
 from quorumbook.client.parlay_legs import ParlayLeg
-from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.parlay_records import ParlayRecord
 from quorumbook.client.record_types.records import PositionRecord
-from quorumbook.node.domain.terms import Intent, LegResult, ParlayState, ResolutionStage
+from quorumbook.node.domain.terms import Intent, LegResult, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 
 COMBINATIONS_MOST: Final = 1_024
@@ -87,12 +86,6 @@ class BestResult(NamedTuple):
 def lots_of(position: PositionRecord) -> tuple[int, int]:
     """Return the YES and the NO of a position, including those set aside for sales."""
     return position.yes_free + position.yes_locked, position.no_free + position.no_locked
-
-
-def proposed_result(resolution: ResolutionRecord | None) -> Result | None:
-    """Return the result that a closed market gets unless somebody disputes it."""
-    is_proposed = resolution is not None and resolution.stage == ResolutionStage.PROPOSED
-    return Result(resolution.price) if resolution and is_proposed else None
 
 
 def has_winner(answers: Iterable[Prices | None]) -> bool:

@@ -41,7 +41,7 @@ def halt_in(pauses: list[Json], market: Market | Json | None = None) -> str | No
         if one["what"] in _SUBJECTS
         or (known and one["id"] == (known.event if one["what"] == "event" else known.id))
     ]
-    if known and known.state not in _TRADING:
+    if known and (known.state not in _TRADING or known.proposal):
         return None
     if known and known.state == "halted":
         covering.append({"what": "market", "level": "cancel_only"})
@@ -86,6 +86,7 @@ def condition(market: Market | Json, pauses: list[Json]) -> Json:
     halt = halt_in(pauses, market)
     return present(
         state="halted" if halt else market.state,
+        stage=None if market.stage == "trading" else market.stage,
         halt=halt,
         rules_changed=market.rules_changed or None,
         notes_on_rules=[note.text for note in market.notes or ()] or None,
@@ -168,13 +169,16 @@ def chosen_markets(event: Json, words: list[str], most: int, *, by_closing: bool
 
     def rank(market: Json) -> tuple[int, int, bool, int, Decimal]:
         title = fold(market["name"])
-        chance = market["result"] or market["bid"] or market["last_price"] or market["ask"] or 0
+        proposed = (market.get("proposal") or {}).get("price")
+        chance = (
+            market["result"] or proposed or market["bid"] or market["last_price"] or market["ask"]
+        )
         return (
             -sum(word in title.split() for word in words),
             -sum(word in title for word in words),
-            market["state"] not in _TRADING,
+            market["state"] not in _TRADING or proposed is not None,
             (market["closes_at"] or _NEVER) if by_closing else 0,
-            -Decimal(chance),
+            -Decimal(chance or 0),
         )
 
     chosen = sorted(event["markets"], key=rank)[:most]

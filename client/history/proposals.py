@@ -1,4 +1,4 @@
-"""The results that were proposed for closed markets, and their disputes.
+"""The results that were proposed, and their disputes. A withdrawal is stored like a dispute.
 
 This table has migrations of its own, so a program that does not know it can still read the others.
 It stays when old events are removed.

@@ -63,6 +63,7 @@ class Proposal:
     final_at: Time | None
     disputed: bool
     cancels: bool = False
+    follows_winner: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -182,6 +183,7 @@ class Market:
     line: MatchLine | None = None
     range: ValueRange | None = None
     notes: list[Note] | None = None
+    stage: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,15 +4,17 @@ Amounts and times are texts, because a browser's numbers cannot hold them.
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Awaitable, Iterator, Sequence
 from typing import Final
 
-from quorumbook.client.record_types.life_records import ResolutionRecord
+from quorumbook.client.pipelining import each
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.runtime.output.console import shares, usdc
-from quorumbook.cluster.runtime.output.market_table import RESOLVED, state_of
+from quorumbook.cluster.runtime.output.market_table import state_of
 from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.venue.stages import Stage, Standing, read_standings
 from quorumbook.cluster.services.markets.importing import Import
 from quorumbook.cluster.services.markets.life.finding import find_events
 from quorumbook.cluster.services.markets.life.needs import Need, needs
@@ -25,10 +27,8 @@ from quorumbook.cluster.services.markets.life.reviews import (
     dispute_reasons,
     evidence_with,
 )
-from quorumbook.cluster.services.markets.life.situations import pending_results
 from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
 from quorumbook.cluster.services.markets.model import MarketPlan, Terms
-from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 Json = dict[str, object]
@@ -65,9 +65,9 @@ async def search_screen(office: Office, text: str) -> Json:
             "event": question.number,
             "title": question.title,
             "of_staff": question.number in of_staff,
-            "states": Counter(map(state_of, _named(question))),
+            "stages": Counter(found[market.number].stage for market in _named(question)),
         }
-        for question in questions
+        for question, found in zip(questions, await _standings(office, questions), strict=True)
     ]
     return {"events": events, "total": total}
 
@@ -80,13 +80,12 @@ async def event_screen(office: Office, event: int) -> Json:
     markets: list[Json] = []
     evidence: list[str] = []
     reasons: list[str] = []
-    for question in family:
-        stopped = [market for market in question.unsettled if market.state != MarketState.OPEN]
-        pending = await pending_results(office, [market.number for market in stopped])
-        markets += await _markets_json(office, question, pending)
-        if any(result.stage == ResolutionStage.DISPUTED for result in pending.values()):
+    for question, stages in zip(family, await _standings(office, family), strict=True):
+        markets += await _markets_json(office, question, stages)
+        if any(own.stage is Stage.DISPUTED for own in stages.values()):
             reasons += dispute_reasons(question)
-        for digest in dict.fromkeys(result.evidence for result in pending.values()):
+        pending = (own.resolution for own in stages.values() if own.resolution)
+        for digest in dict.fromkeys(result.evidence for result in pending):
             found = evidence_with(question, digest)
             evidence += filter(None, [found.evidence])
             standing.differences += found.differences
@@ -189,8 +188,22 @@ def _named(question: Question) -> Iterator[MarketRecord]:
     return (market for market in question.markets.values() if market.name)
 
 
+async def _standings(office: Office, questions: Sequence[Question]) -> list[dict[int, Standing]]:
+    queries = office.queries
+    votes = await (queries.staff_votes() if office.is_staff else queries.votes())
+
+    async def read_votes() -> list[VoteRecord]:
+        return votes
+
+    def read(question: Question) -> Awaitable[dict[int, Standing]]:
+        markets, is_exclusive = [*question.markets.values()], bool(question.event.exclusive)
+        return read_standings(queries, markets, read_votes, is_exclusive=is_exclusive)
+
+    return await each(read, questions)
+
+
 async def _markets_json(
-    office: Office, question: Question, pending: dict[int, ResolutionRecord]
+    office: Office, question: Question, stages: dict[int, Standing]
 ) -> list[Json]:
     alive = [market.number for market in question.alive]
     times = {found.market: found for found in await ask_each(office.queries.market_times, alive)}
@@ -198,9 +211,8 @@ async def _markets_json(
     rows: list[Json] = []
     for market in _named(question):
         number, line = market.number, question.line_in(market.number)
-        its_times, funding, result = times.get(number), fundings.get(number), pending.get(number)
-        is_disputed = result is not None and result.stage == ResolutionStage.DISPUTED
-        final_price = market.price if market.state in RESOLVED else None
+        its_times, funding, own = times.get(number), fundings.get(number), stages[number]
+        running = None if own.stage is Stage.DISPUTED else own.resolution
         rows.append(
             {
                 "market": number,
@@ -208,10 +220,12 @@ async def _markets_json(
                 "sides": question.sides_of(number),
                 "is_line": question.is_lines,
                 "follows_score": line is not None and line.kind is not LineKind.MAP,
-                "state": "disputed" if is_disputed else "proposed" if result else state_of(market),
+                "state": state_of(market),
+                "stage": own.stage,
+                "follows_winner": own.follows_winner,
                 "last_price": market.last_price,
-                "result": result.price if result else final_price,
-                "final": time_json(result.final_at_ns if result and not is_disputed else 0),
+                "result": own.price,
+                "final": time_json(running.final_at_ns if running else 0),
                 "starts": time_json(its_times.starts_at_ns if its_times else 0),
                 "closes": time_json(its_times.closes_at_ns if its_times else 0),
                 "liquidity": usdc(funding.liquidity) if funding and funding.price else "",

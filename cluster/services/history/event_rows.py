@@ -37,6 +37,7 @@ from quorumbook.node.domain.terms import (
 
 # Most public events change a depth, and most private ones rest or close an order. So each is first
 # read as such, with its header.
+_ENDS_PROPOSAL: Final = (layout.RESOLUTION_DISPUTED, layout.RESOLUTION_WITHDRAWN)
 _AS_DEPTH: Final = Struct("<ih14xi16xiiq")
 _AS_ORDER: Final = Struct("<ihxxqii8xqqqiiqh")
 _PADDING: Final = bytes(_AS_ORDER.size)
@@ -339,7 +340,7 @@ class EventRows:
             elif kind == layout.RESOLUTION_PROPOSED:
                 price, *_ = formats.RESOLUTION_PROPOSED.unpack_from(frames, start)
                 self.proposals.append((market, stamp_ns, log_index, ordinal, 0, price))
-            elif kind == layout.RESOLUTION_DISPUTED:
+            elif kind in _ENDS_PROPOSAL:
                 self.proposals.append((market, stamp_ns, log_index, ordinal, 1, 0))
             elif kind == layout.MARKET_CREATED and market < FIRST_PARLAY:
                 event, _, _, _, name = formats.MARKET_CREATED.unpack_from(frames, start)

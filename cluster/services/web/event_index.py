@@ -119,12 +119,18 @@ class EventIndex:
         markets = self._markets
         if event not in markets.events:
             return "over"  # It was archived.
-        states = {markets.state(one) for one in markets.of_event.get(event, ())}
+        states = set(map(self._state, markets.of_event.get(event, ())))
         if states & _TRADING:
             return "open"
         if MarketState.CLOSED in states:
             return "closed"
         return "over" if states and states <= SETTLED_STATES else "new"
+
+    def _state(self, market: int) -> int:
+        """Return a market's state. One that waits for its result to be final counts as closed."""
+        state = self._markets.state(market)
+        is_decided = state == MarketState.HALTED and market in self._markets.decided
+        return MarketState.CLOSED if is_decided else state
 
     def volume(self, event: int) -> int:
         """Return the lots that the markets of an event have traded."""

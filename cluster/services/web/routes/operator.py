@@ -8,8 +8,10 @@ from typing import Annotated, Final, Literal, get_args
 import msgspec
 
 from quorumbook.client import Client, ClientError
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.vault_records import BatchRecord, VaultRecord
 from quorumbook.cluster.runtime.service.firing_alerts import firing_alerts
+from quorumbook.cluster.runtime.venue.stages import Stage
 from quorumbook.cluster.services.web.health import checks_of
 from quorumbook.cluster.services.web.node_metrics import Measured, measure_nodes, milliseconds
 from quorumbook.cluster.services.web.routes.operator_findings import (
@@ -203,10 +205,11 @@ async def _pauses(services: Services, client: Client) -> list[PauseView]:
         for one in paused
     ]
     found += [_pause(services, _STOPS[one.scope], one.subject, "stopped") for one in stopped]
-    found += [
-        _view(services, "market", one, "cancel_only", f"market open {one}")
-        for one in markets.markets
-        if markets.state(one) == MarketState.HALTED
+    halted = [number for number in markets.markets if markets.state(number) == MarketState.HALTED]
+    found += [  # A market with a signed or a proposed result must stay halted.
+        _view(services, "market", number, "cancel_only", f"market open {number}")
+        for number, standing in zip(halted, await each(markets.standing, halted), strict=True)
+        if standing.stage is Stage.PAUSED
     ]
     return sorted(found, key=lambda one: get_args(_Subject).index(one.what))
 

@@ -488,7 +488,8 @@ def _place_of_line(market: MarketView) -> tuple[int, str]:
 async def show_market(services: Services, number: int) -> MarketView:
     """Return a market that exists."""
     markets = services.markets
-    record, details = markets.markets[number], await markets.details(number)
+    record, standing = markets.markets[number], await markets.standing(number)
+    details = await markets.details(number)
     await services.past.changes([number])
     schedule = markets.schedules.get(details.rules.schedule) if details.rules else None
     about = services.catalogue.about(Kind.MARKET, number, record.name)
@@ -499,7 +500,7 @@ async def show_market(services: Services, number: int) -> MarketView:
     change = services.past.change_to(number, (ticker or record).last_price)
     notes = markets.notes.of_event(record.event)
     return market_view(
-        Known(record, event, ticker, details, schedule, about, change, parent, notes)
+        Known(record, event, ticker, details, schedule, about, change, parent, standing, notes)
     )
 
 

@@ -10,21 +10,20 @@ from quorumbook.client import ClientError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.parlay_records import ParlayRecord
-from quorumbook.client.record_types.records import OrderRecord
+from quorumbook.client.record_types.records import MarketRecord, OrderRecord
 from quorumbook.client.valuation import (
     Bids,
     Prices,
     Result,
     Value,
-    has_winner,
     lots_of,
     parlay_prices,
-    proposed_result,
     value_of,
 )
+from quorumbook.cluster.runtime.venue.stages import TRADING_STATES, read_standings
 from quorumbook.cluster.services.web.venue.market_prices import read_prices
 from quorumbook.cluster.services.web.venue.markets import Markets
-from quorumbook.node.domain.terms import Intent, LegResult, MarketState, ParlayState
+from quorumbook.node.domain.terms import Intent, LegResult, ParlayState
 
 KEPT_SECONDS: Final = 1.0
 Lots = Mapping[int, tuple[int, int]]
@@ -171,25 +170,28 @@ class _Reading:
         return [one for orders in await asyncio.gather(*asked) for one in orders]
 
     async def _prices(self, number: int) -> Prices:
-        market, depth, resolution = await asyncio.gather(
+        market, depth = await asyncio.gather(
             self._queries.market(number, linearizable=self._linearizable),
             self._queries.depth(number, linearizable=self._linearizable),
-            self._queries.resolution(number, linearizable=self._linearizable),
         )
-        if market is not None and market.state in {MarketState.RESOLVED, MarketState.VOIDED}:
-            return Result(market.price)
-        if result := proposed_result(resolution):
-            return result
-        if market and market.state == MarketState.CLOSED and await self._has_winner(market.event):
-            return Result(0)
+        if market is not None and (price := await self._result(market)) is not None:
+            return Result(price)
         return Bids(Counter(depth.yes.bids), Counter(depth.no.bids))
 
-    async def _has_winner(self, number: int) -> bool:
+    async def _result(self, market: MarketRecord) -> int | None:
+        if market.state in TRADING_STATES:
+            return None
         queries, linearizable = self._queries, self._linearizable
-        event = await queries.event(number, linearizable=linearizable)
-        if event is None or not event.exclusive:
-            return False
-        answers = await queries.markets(number, linearizable=linearizable)
-        closed = [answer.number for answer in answers if answer.state == MarketState.CLOSED]
-        asked = (queries.resolution(market, linearizable=linearizable) for market in closed)
-        return has_winner(map(proposed_result, await asyncio.gather(*asked)))
+        event = await queries.event(market.event, linearizable=linearizable)
+        is_exclusive, question = bool(event and event.exclusive), {market.number: market}
+        if is_exclusive:
+            rivals = await queries.markets(market.event, linearizable=linearizable)
+            question |= {rival.number: rival for rival in rivals}
+        found = await read_standings(
+            queries,
+            [*question.values()],
+            None,
+            is_exclusive=is_exclusive,
+            linearizable=linearizable,
+        )
+        return found[market.number].counted_price

@@ -1,28 +1,22 @@
 """The prices and results that `valuation` needs, from what the process knows of markets."""
 
-import asyncio
 from collections.abc import Collection, Mapping
-from typing import Final
 
+from quorumbook.client.pipelining import each
 from quorumbook.client.valuation import (
     Estimate,
     Prices,
     Question,
     Result,
     estimate,
-    has_winner,
-    proposed_result,
 )
+from quorumbook.cluster.runtime.venue.stages import TRADING_STATES
 from quorumbook.cluster.services.web.venue.markets import Markets
-from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES
-from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
-
-_AT_ONCE: Final = 100
 
 
 async def read_prices(markets: Markets, numbers: Collection[int]) -> dict[int, Result | Estimate]:
-    """Return the prices of markets. Only closed ones cost queries. Raises ClientError."""
+    """Return the prices of markets. Those that trade cost no query. Raises ClientError."""
     found: dict[int, Result | Estimate] = {}
     if unknown := [number for number in numbers if number not in markets.markets]:
         await markets.load_markets(unknown)
@@ -32,12 +26,7 @@ async def read_prices(markets: Markets, numbers: Collection[int]) -> dict[int, R
         else:
             record = markets.markets.get(number)
             found[number] = estimate(0, 0, record.last_price if record else 0)
-    events = _exclusive_events(markets, numbers)
-    answers = {market for own in events for market in own}
-    results = await _results(markets, answers.union(numbers))
-    for own in events:
-        if has_winner(map(results.get, own)):  # A proposal names only the winner.
-            results |= {market: Result(0) for market in own if market not in results}
+    results = await _results(markets, numbers)
     return {number: results.get(number, found[number]) for number in numbers}
 
 
@@ -52,24 +41,16 @@ def _exclusive_events(markets: Markets, numbers: Collection[int]) -> list[list[i
 
 
 async def _results(markets: Markets, numbers: Collection[int]) -> dict[int, Result]:
-    closed = [number for number in numbers if markets.state(number) in CLOSED_STATES]
-    if not closed:
+    stopped = [number for number in numbers if markets.state(number) not in TRADING_STATES]
+    if not stopped:
         return {}
-    await markets.load_markets(closed)
-    found = {
-        number: Result(record.price)
-        for number in closed
-        if (record := markets.markets.get(number))
-        and record.state in {MarketState.RESOLVED, MarketState.VOIDED}
+    await markets.load_markets(stopped)
+    held = [number for number in stopped if number in markets.markets]
+    return {
+        number: Result(price)
+        for number, standing in zip(held, await each(markets.standing, held), strict=True)
+        if (price := standing.counted_price) is not None
     }
-    waiting = [number for number in closed if number not in found]
-    for begin in range(0, len(waiting), _AT_ONCE):
-        some = waiting[begin : begin + _AT_ONCE]
-        resolutions = await asyncio.gather(*map(markets.resolution, some))
-        for number, resolution in zip(some, resolutions, strict=True):
-            if result := proposed_result(resolution):
-                found[number] = result
-    return found
 
 
 async def read_questions(markets: Markets, prices: Mapping[int, Prices]) -> list[Question]:

@@ -8,13 +8,14 @@ from typing import Final
 import structlog
 
 from quorumbook.client import Client, ClientError
-from quorumbook.client.record_types.life_records import ResolutionRecord, TimesRecord
+from quorumbook.client.record_types.life_records import TimesRecord
 from quorumbook.client.record_types.records import (
     EventRecord,
     MarketRecord,
     ScheduleRecord,
 )
 from quorumbook.client.streams.tickers import Ticker, TickerFeed
+from quorumbook.cluster.runtime.venue.stages import TRADING_STATES, Stage, Standing
 from quorumbook.cluster.services.web.fairness.metering import shared_task
 from quorumbook.cluster.services.web.venue.closing_schedule import ClosingSchedule
 from quorumbook.cluster.services.web.venue.closing_times import ClosingTimes
@@ -25,19 +26,24 @@ from quorumbook.cluster.services.web.venue.market_lists import (
 from quorumbook.cluster.services.web.venue.match_events import MatchEvents
 from quorumbook.cluster.services.web.venue.notes import Notes
 from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.venue.standings import Standings
 from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
+from quorumbook.node.domain.terms import MarketState
 
 _log = structlog.get_logger()
 LISTS_SECONDS: Final = 10.0
 """How old names and ticks may be. States and prices come by themselves."""
 DETAILS_SECONDS: Final = 10.0
-RESOLUTIONS_SECONDS: Final = 1.0
+HALTS_SECONDS: Final = 2.0
+"""How long a list may take to notice the result of a halted market."""
 LIVE_SECONDS: Final = 3.0
 """Nodes confirm every second that nothing is missing."""
 RECORDS_FOR_A_QUERY: Final = 50
 """Reading so many records in a list costs as much as asking for one."""
 _AGAIN_SECONDS: Final = 1.0
 _DETAILS_AT_ONCE: Final = 100
+_SETTLED: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
+_TRADES: Final = Standing(Stage.TRADING)
 
 
 class Markets:
@@ -69,6 +75,8 @@ class Markets:
         """How often a market was new, or had another state."""
         self.moved: Final[set[int]] = set()
         """Markets that are new, or have another state or volume. The event index empties it."""
+        self.decided: set[int] = set()
+        """The halted markets that have a proposed or a disputed result."""
         self._feed: TickerFeed | None = None
         self._read_at = float("-inf")
         self._read_for: tuple[TickerFeed, int] | None = None
@@ -80,8 +88,7 @@ class Markets:
         self._closings = ClosingTimes(past, clock)
         self._schedule = ClosingSchedule(client.queries, clock)
         self._details: dict[int, tuple[float, Details]] = {}
-        self._resolutions: dict[int, ResolutionRecord | None] = {}
-        self._resolutions_at = float("-inf")
+        self._standings = Standings(client.queries, clock)
 
     @property
     def is_live(self) -> bool:
@@ -92,6 +99,7 @@ class Markets:
         """Follow the tickers of all markets, however often the cluster is gone."""
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._tidy())
+            tasks.create_task(self._watch_halts())
             while True:
                 try:
                     feed = await self._client.market_data.tickers()
@@ -107,6 +115,25 @@ class Markets:
             await asyncio.sleep(UNUSED_SECONDS)
             with suppress(ClientError):  # The cluster has its own alerts.
                 await self.fresh()
+
+    async def _watch_halts(self) -> None:
+        """Keep `decided` current. A result leaves a halted market's state, and ticker, as it is."""
+        while True:
+            await asyncio.sleep(HALTS_SECONDS)
+            halted = [
+                ticker.market
+                for ticker in self.tickers.values()
+                if ticker.state == MarketState.HALTED
+            ]
+            with suppress(ClientError):  # The cluster has its own alerts.
+                found: dict[int, Standing] = {}
+                for market in halted:  # One question at a time, so that a mass halt is no flood.
+                    if market not in found and market in self.markets:
+                        found |= await self._question_of(market)
+                decided = {one for one in halted if one in found and found[one].price is not None}
+                if changed := decided ^ self.decided:
+                    self.decided, self.changes = decided, self.changes + 1
+                    self.moved.update(changed)
 
     async def _follow(self, feed: TickerFeed) -> None:
         self.tickers = feed.latest
@@ -131,6 +158,11 @@ class Markets:
         self._urgent.add(market)
         self._schedule.forget(market)
         self._details.pop(market, None)
+        self._forget_standing(market)
+
+    def _forget_standing(self, market: int) -> None:
+        if known := self.markets.get(market):
+            self._standings.forget(market, known.event)
 
     def forget_details(self, market: int) -> None:
         """Read only its details again."""
@@ -189,6 +221,8 @@ class Markets:
             await self.lists.read_events(new_events)
         self.last_event = max(self.last_event, counts.events)
         self.last_market = max(self.last_market, counts.markets, *wanted)
+        for number in wanted:  # A standing from before may lack a new market, or a final price.
+            self._forget_standing(number)
         # A node that lags behind the tickers is asked again.
         for number in wanted & self.tickers.keys():
             if number not in self.markets or self.markets[number].state != self.state(number):
@@ -270,14 +304,29 @@ class Markets:
             self._details[market] = self._clock(), found
         return found
 
-    async def resolution(self, market: int) -> ResolutionRecord | None:
-        """Return the pending resolution of a closed market, as of a second ago at most."""
-        if self._clock() - self._resolutions_at >= RESOLUTIONS_SECONDS:
-            self._resolutions, self._resolutions_at = {}, self._clock()
-        kept = self._resolutions
-        if market not in kept:
-            kept[market] = await self._client.queries.resolution(market, linearizable=False)
-        return kept[market]
+    async def standing(self, market: int) -> Standing:
+        """Return the stage of a market that is held, as of a second ago. Raises ClientError."""
+        record = self.markets[market]
+        if record.state in _SETTLED:
+            return Standing(Stage.FINAL, record.price)
+        if self.state(market) in TRADING_STATES:
+            return _TRADES
+        return (await self._question_of(market)).get(market, Standing(Stage.PAUSED))
+
+    async def _question_of(self, market: int) -> dict[int, Standing]:
+        """Return the standing of a market, and in an exclusive event those of its rivals."""
+        event = self.events.get(self.markets[market].event)
+        if event is None or not event.exclusive:
+            return await self._standings.of_market(self._newest(market))
+        rivals = self.of_event.get(event.number, ())
+        return await self._standings.of_event(event.number, lambda: [*map(self._newest, rivals)])
+
+    def _newest(self, market: int) -> MarketRecord:
+        """Return a record with its ticker's state. A final state counts only with its price."""
+        record, state = self.markets[market], self.state(market)
+        if record.state in _SETTLED:
+            return record
+        return record._replace(state=MarketState.CLOSED if state in _SETTLED else state)
 
     def state(self, market: int) -> int:
         """Return the newest state of a market; 0 for an unknown market."""

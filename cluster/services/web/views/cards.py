@@ -6,7 +6,7 @@ from typing import Final
 import msgspec
 
 from quorumbook.cluster.services.web.views.about import MatchLine, SeriesPeriod, ValueRange
-from quorumbook.cluster.services.web.views.choices import KindName, StateName
+from quorumbook.cluster.services.web.views.choices import KindName, StageName, StateName
 from quorumbook.cluster.services.web.views.market_views import EventView, Proposal
 from quorumbook.cluster.services.web.views.odds import likeliest_first, most_open_first
 
@@ -19,6 +19,7 @@ class CardMarket(msgspec.Struct, frozen=True):
     id: int
     name: str
     state: StateName
+    stage: StageName | None
     bid: str | None
     ask: str | None
     last_price: str | None

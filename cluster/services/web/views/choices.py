@@ -5,6 +5,7 @@ from typing import Annotated
 
 from msgspec import Meta
 
+from quorumbook.cluster.runtime.venue.stages import Stage
 from quorumbook.node.domain.terms import EventKind, MarketState
 
 
@@ -28,5 +29,6 @@ def row_of(description: str, *kinds: str | tuple[str, ...]) -> Meta:
 
 
 StateName = Annotated[str, one_of(MarketState.__members__)]
+StageName = Annotated[str, one_of(Stage)]
 KindName = Annotated[str, one_of(EventKind.__members__)]
 SideName = Annotated[str, one_of(("buy", "sell"))]

@@ -8,12 +8,12 @@ import msgspec
 from quorumbook.client.event_types.public_events import Fill
 from quorumbook.client.history.records import TradeRecord
 from quorumbook.client.market_rules import rules_hash
-from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, ScheduleRecord
 from quorumbook.client.record_types.staff_records import NoteRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
+from quorumbook.cluster.runtime.venue.stages import Stage, Standing
 from quorumbook.cluster.services.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
 from quorumbook.cluster.services.web.views.about import (
     About,
@@ -31,9 +31,15 @@ from quorumbook.cluster.services.web.views.amounts import (
     shares_text,
     write_amount,
 )
-from quorumbook.cluster.services.web.views.choices import KindName, SideName, StateName, row_of
+from quorumbook.cluster.services.web.views.choices import (
+    KindName,
+    SideName,
+    StageName,
+    StateName,
+    row_of,
+)
 from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
-from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState, ResolutionStage
+from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState
 
 SHAPES: Final = {FeeShape.SHAPED: "price_times_complement", FeeShape.FLAT: "price"}
 _SIDES: Final = {0: None, 1: "buy", 2: "sell"}
@@ -61,6 +67,8 @@ class Proposal(msgspec.Struct, frozen=True):
     disputed: bool
     cancels: bool = False
     """Whether a moderator has cancelled the question, so that a refund follows the payout."""
+    follows_winner: bool = False
+    """Whether the market loses only because a rival is to win. A dispute names that rival."""
 
 
 class TickerView(msgspec.Struct, frozen=True):
@@ -84,7 +92,8 @@ class TickerView(msgspec.Struct, frozen=True):
 class MarketView(msgspec.Struct, frozen=True):
     """A market. `result` is what a YES share pays, once that is final.
 
-    For a market that no longer trades, `closes_at` is when it was closed. A proposed result can
+    `stage` says how far it is on the way to that: a halted market may already have a `proposal`.
+    For a market that has closed, `closes_at` is when it was closed. A proposed result can
     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
     `rules_changed` says that its rules, or those of its event, are no longer those with which
     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
@@ -144,6 +153,8 @@ class MarketView(msgspec.Struct, frozen=True):
     range: ValueRange | None = None
     notes: tuple[Note, ...] = ()
     """The clarifications of its rules and of its event's, the oldest first."""
+    stage: StageName | None = None
+    """Every answer has it. With the default, this release's clients can read an older server."""
 
 
 class EventView(msgspec.Struct, frozen=True):
@@ -206,6 +217,7 @@ class Known(NamedTuple):
     change: int | None
     """Of the price of YES, in a day."""
     about_event: About
+    standing: Standing
     notes: Sequence[NoteRecord] = ()
     """Of its event, and of all markets there."""
 
@@ -265,7 +277,7 @@ def past_trade(trade: TradeRecord) -> Trade:
 
 def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
-    record, event, ticker, details, schedule, about, change, about_event, _ = known
+    record, event, ticker, details, schedule, about, change, about_event, standing, _ = known
     newest = ticker or record
     state, evidence = newest.state, _evidence(known)
     rules, times, terms = details.rules, details.times, details.terms
@@ -277,6 +289,7 @@ def market_view(known: Known) -> MarketView:
         name=about.title,
         slug=about.slug,
         state=_STATES[state],
+        stage=standing.stage.value,
         tick=price_text(record.tick),
         least_shares=shares_text(rules.min_lots if rules and rules.min_lots else 1),
         bid=optional_price(ticker.bid) if ticker else None,
@@ -294,7 +307,7 @@ def market_view(known: Known) -> MarketView:
         closes_at=time_ms(times.closes_at_ns) if times else None,
         starts_at=time_ms((times.starts_at_ns if times else 0) or about.game_start_ns),
         result=price_text(record.price) if record.state in _FINAL else None,
-        proposal=_proposal(details.resolution, evidence),
+        proposal=_proposal(standing, evidence),
         challenge_seconds=terms.challenge_seconds if terms else None,
         resolver_quorum=terms.quorum if terms else None,
         rules_hash=terms.rules_hash.hex() if terms and any(terms.rules_hash) else None,
@@ -375,10 +388,10 @@ def _have_rules_changed(known: Known) -> bool:
 
 def _evidence(known: Known) -> Evidence | None:
     """Return the evidence of the proposal, or the newest that speaks for the final result."""
-    written, pending = known.about.evidence, known.details.resolution
+    written, pending = known.about.evidence, known.standing.resolution
     if known.record.state == MarketState.RESOLVED:
         return next((one for price, one in reversed(written) if price == known.record.price), None)
-    if pending is None or pending.stage == ResolutionStage.ATTESTING:
+    if pending is None or known.standing.follows_winner:
         return None
     return next((one for _, one in written if one.hash == pending.evidence.hex()), None)
 
@@ -387,12 +400,17 @@ def _kind(kind: int) -> str:
     return EventKind(kind).name.lower()
 
 
-def _proposal(found: ResolutionRecord | None, evidence: Evidence | None) -> Proposal | None:
-    if found is None or found.stage == ResolutionStage.ATTESTING:
+def _proposal(standing: Standing, evidence: Evidence | None) -> Proposal | None:
+    stage, price, pending, follows_winner = standing
+    if price is None or stage is Stage.FINAL:
         return None
-    is_disputed = found.stage == ResolutionStage.DISPUTED
-    cancels = evidence is not None and evidence.text == CANCELLED
-    return Proposal(price_text(found.price), time_ms(found.final_at_ns), is_disputed, cancels)
+    return Proposal(
+        price_text(price),
+        time_ms(pending.final_at_ns) if pending else None,
+        disputed=stage is Stage.DISPUTED,
+        cancels=evidence is not None and evidence.text == CANCELLED,
+        follows_winner=follows_winner,
+    )
 
 
 def _fee(record: MarketRecord, schedule: ScheduleRecord | None) -> Fee:

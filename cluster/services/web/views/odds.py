@@ -11,25 +11,25 @@ _ANSWERS_NAMED: Final = 3
 
 def likeliest_first(markets: Iterable[MarketView]) -> list[MarketView]:
     """Return those that trade by their chance, and then the others by their result."""
-    return sorted(markets, key=lambda one: (one.state in CLOSED_NAMES, -_chance(one)))
+    return sorted(markets, key=lambda one: (_is_over(one), -_chance(one)))
 
 
 def most_open_first(markets: Iterable[MarketView]) -> list[MarketView]:
     """Return those that trade by their distance from an even chance, and then the others."""
-    return sorted(markets, key=lambda one: (one.state in CLOSED_NAMES, abs(2 * _chance(one) - 1)))
+    return sorted(markets, key=lambda one: (_is_over(one), abs(2 * _chance(one) - 1)))
 
 
 def odds_text(markets: Sequence[MarketView]) -> str:
     """Return an event's chances or its result in one sentence; "" while it has no price."""
-    ranked = likeliest_first(markets)
+    ranked = likeliest_first(market for market in markets if market.log_name)
     if not ranked:
         return ""
     first = ranked[0]
-    if first.state in CLOSED_NAMES:
+    if _is_over(first):
         return _result_text(ranked)
     if len(ranked) == 1:
         return f"{_percent(first)} chance of {_sides(first)[0]}." if _chance(first) else ""
-    priced = [one for one in ranked if one.state not in CLOSED_NAMES and _chance(one)]
+    priced = [one for one in ranked if not _is_over(one) and _chance(one)]
     named = ", ".join(f"{one.name} {_percent(one)}" for one in priced[:_ANSWERS_NAMED])
     return named and f"{named}."
 
@@ -44,7 +44,7 @@ def _result_text(ranked: Sequence[MarketView]) -> str:
     if not winners and len(decided) < len(ranked):
         return "Closed. The result is to come."
     if len(ranked) > 1:
-        answer = ", ".join(one.name for one in winners) or "no winner"
+        answer = _paid_answers(decided)
     else:
         (yes, no), only = _sides(ranked[0]), ranked[0]
         answer = yes if winners else f"{_percent(only)} for {yes}" if _chance(only) else no
@@ -52,6 +52,22 @@ def _result_text(ranked: Sequence[MarketView]) -> str:
     if not pending:
         return f"Result: {answer}."
     return f"{'Disputed' if any(one.disputed for one in pending) else 'Proposed'} result: {answer}."
+
+
+def _paid_answers(decided: Sequence[MarketView]) -> str:
+    """Name every answer whose YES pays, and its part unless that is all."""
+    paid = [market for market in decided if _chance(market)]
+    names = ", ".join(
+        market.name if _chance(market) == 1 else f"{market.name} {_percent(market)}"
+        for market in paid
+    )
+    is_shared = len(paid) > 1 and paid[0].event_kind != "independent"
+    return f"shared by {names}" if is_shared else names or "no winner"
+
+
+def _is_over(market: MarketView) -> bool:
+    """Return whether its last price is no longer a chance."""
+    return market.proposal is not None or market.state in CLOSED_NAMES
 
 
 def _chance(market: MarketView) -> Decimal:

@@ -2895,7 +2895,8 @@ export interface components {
      * MarketView
      * @description A market. `result` is what a YES share pays, once that is final.
      *
-     *     For a market that no longer trades, `closes_at` is when it was closed. A proposed result can
+     *     `stage` says how far it is on the way to that: a halted market may already have a `proposal`.
+     *     For a market that has closed, `closes_at` is when it was closed. A proposed result can
      *     be disputed for `challenge_seconds`. `rules_hash` is the SHA-256 of its rules, from the log.
      *     `rules_changed` says that its rules, or those of its event, are no longer those with which
      *     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
@@ -2960,6 +2961,8 @@ export interface components {
       range: components['schemas']['ValueRange'] | null;
       /** @default [] */
       notes: components['schemas']['Note'][];
+      /** @default null */
+      stage: ('trading' | 'paused' | 'signed' | 'proposed' | 'out' | 'disputed' | 'final') | null;
     };
     /**
      * Proposal
@@ -2971,6 +2974,8 @@ export interface components {
       disputed: boolean;
       /** @default false */
       cancels: boolean;
+      /** @default false */
+      follows_winner: boolean;
     };
     /**
      * Fee
@@ -3092,6 +3097,7 @@ export interface components {
       name: string;
       /** @enum {string} */
       state: 'created' | 'open' | 'halted' | 'closed' | 'resolved' | 'voided' | 'auction' | 'uncrossing';
+      stage: ('trading' | 'paused' | 'signed' | 'proposed' | 'out' | 'disputed' | 'final') | null;
       bid: string | null;
       ask: string | null;
       last_price: string | null;

@@ -44,7 +44,7 @@ def test_operator_page_lists_pending_decisions_with_working_commands(
     nodes = page.get_by_role("table").first.get_by_role("row")
     expect(nodes).to_have_count(4)
     expect(nodes.filter(has_text="leader")).to_have_count(1)
-    expect(page.get_by_text(f"quorumbook market resolve {market} 1")).to_be_visible()
+    expect(page.get_by_text(f"quorumbook resolution propose {market} 1")).to_be_visible()
 
     type_in(venue.terminal, "config", "limit", "challenge_seconds", "600")
     type_in(venue.terminal, "pause", "cancel-only", "--market", str(market))

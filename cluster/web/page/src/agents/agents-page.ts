@@ -9,7 +9,7 @@ import { type Agent, agents, hasShares, isRunning, nameOf, type NewKey, removeAg
 import { attemptWords, reasonWords } from './refusal-words';
 import { askFirst } from '../parts/confirmation';
 import { get, reason } from '../state/api';
-import { approvals, endApproval, loadApprovals } from '../wallet/approvals';
+import { endApproval, loadApprovals } from '../wallet/approvals';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { bars } from '../parts/loading';
@@ -102,7 +102,6 @@ export class AgentsPage extends View {
         ${withMarkup(str`${html`<a href="/portfolio">${playCurrency ? msg('Get your play money') : msg('Deposit cash')}</a>`} first. An agent gets a part of it.`)}
       </p>`;
     if (!all) return bars(4);
-    if (!approvals()!.available) return html`<p class="empty">${msg('This exchange does not offer agents yet.')}</p>`;
     return html`<div class="split agents">
       <div>
         ${made && keyed(made, html`<agent-setup .made=${made} @done=${() => (this.made = undefined)}></agent-setup>`)}

@@ -29,6 +29,8 @@ export interface Market {
   is_line: boolean;
   follows_score: boolean;
   state: string;
+  stage: 'trading' | 'paused' | 'signed' | 'proposed' | 'out' | 'disputed' | 'final';
+  follows_winner: boolean;
   last_price: number;
   result: number | null;
   final: string;
@@ -100,7 +102,7 @@ export interface Answers {
   person: { name: string; is_staff: boolean; currency: string };
   needs: { needs: Need[]; total: number; maker: string };
   search: {
-    events: { event: number; title: string; of_staff: boolean; states: Record<string, number> }[];
+    events: { event: number; title: string; of_staff: boolean; stages: Record<string, number> }[];
     total: number;
   };
   event: Question;

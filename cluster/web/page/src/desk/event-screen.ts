@@ -18,7 +18,7 @@ import {
 import { confirmButton, stepButton } from './step-dialog';
 import { STEPS } from './step-forms';
 
-const HEADINGS = ['Market', 'State', 'Result', 'Last price', 'Maker may lose', 'Next'];
+const HEADINGS = ['Market', 'Stage', 'Result', 'Last price', 'Maker may lose', 'Next'];
 
 function next({ final, starts, closes }: Market): string {
   if (final) return `paid ${times(final)}`;
@@ -27,7 +27,9 @@ function next({ final, starts, closes }: Market): string {
 
 const row = (market: Market): unknown[] => [
   market.title,
-  market.state,
+  ['paused', 'final'].includes(market.stage) && market.state !== 'resolved'
+    ? `${market.stage} (${market.state})`
+    : market.stage,
   market.result === null ? '' : outcome(market.result, market.sides),
   market.last_price ? price(market.last_price) : '',
   market.is_maker_out ? 'is out' : amount(market.liquidity),

@@ -31,12 +31,12 @@ export class SearchScreen extends Screen<Answer<'search'>> {
   protected override show({ events, total }: Answer<'search'>): TemplateResult {
     if (!total)
       return html`<p class="empty">No event fits. One that is paid out is found by its number, such as #12.</p>`;
-    const rows = events.map(({ event, title, of_staff: ofStaff, states }) => [
+    const rows = events.map(({ event, title, of_staff: ofStaff, stages }) => [
       eventLink(event, title),
       `#${event}`,
       ofStaff ? 'Staff' : 'Operators',
-      Object.entries(states)
-        .map(([state, count]) => `${count} ${state}`)
+      Object.entries(stages)
+        .map(([stage, count]) => `${count} ${stage}`)
         .join(', '),
     ]);
     return html`<p class="soft" role="status">

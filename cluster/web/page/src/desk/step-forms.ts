@@ -16,13 +16,18 @@ export interface StepForm {
 
 type Option = [value: string, label: string];
 
+/** Those in these states that have no result. */
 const inState = ({ markets }: Question, ...states: string[]): Market[] =>
-  markets.filter(({ state }) => states.includes(state));
+  markets.filter(({ state, result }) => states.includes(state) && result === null);
 const alive = (question: Question): Market[] => inState(question, 'created', 'open', 'halted', 'auction', 'uncrossing');
 const unsettled = (question: Question): Market[] =>
   question.markets.filter(({ state }) => state !== 'resolved' && state !== 'voided');
 /** An operator's dispute takes over that of staff or resolvers. */
-const disputable = (question: Question): Market[] => inState(question, 'proposed', person.is_staff ? '' : 'disputed');
+const disputable = ({ markets }: Question): Market[] =>
+  markets.filter(
+    ({ stage, follows_winner: follows }) =>
+      !follows && (stage === 'proposed' || stage === 'out' || (stage === 'disputed' && !person.is_staff)),
+  );
 const mainOf = (markets: Market[]): Market[] => markets.filter((market) => !market.is_line);
 const unfunded = (question: Question): Market[] => mainOf(alive(question)).filter((market) => !market.liquidity);
 const settledAlone = (question: Question): Market[] =>
@@ -55,7 +60,8 @@ const select = (name: string, label: string, all: Option[]): TemplateResult =>
 const longText = (name: string, label: string, hint: string): TemplateResult =>
   html`<label>${label}<textarea name=${name} rows="3" required></textarea></label><small>${hint}</small>`;
 
-const withResult = (question: Question): Market[] => unsettled(question).filter((market) => market.result !== null);
+const withResult = (question: Question): Market[] =>
+  unsettled(question).filter((market) => market.result !== null && !market.follows_winner);
 const evidence = longText('evidence', 'Evidence', 'Say what has happened, with a link. All traders can read it.');
 const allOrOne = (markets: Market[]): TemplateResult | string =>
   markets.length > 1 ? select('market', 'Markets', [['', 'All of them'], ...optionsOf(markets)]) : '';
@@ -120,8 +126,8 @@ export const STEPS = {
     isOffered: (question) => question.is_exclusive && !question.teams.length && mainOf(unsettled(question)).length > 2,
     fields: (question) => {
       const teams = mainOf(unsettled(question));
-      return html`${options('checkbox', 'out', 'Out', optionsOf(teams.filter((team) => team.result === null || team.state === 'disputed')))}
-      ${options('checkbox', 'back', 'Back in, because it was a mistake', optionsOf(teams.filter((team) => team.result === 0)))}
+      return html`${options('checkbox', 'out', 'Out', optionsOf(teams.filter((team) => team.result === null || team.follows_winner || team.stage === 'disputed')))}
+      ${options('checkbox', 'back', 'Back in, because it was a mistake', optionsOf(teams.filter((team) => team.result === 0 && !team.follows_winner)))}
       ${evidence}`;
     },
     wanted: (form) => ({
@@ -184,7 +190,7 @@ export const STEPS = {
   },
   open: {
     name: 'Open',
-    isOffered: (question) => inState(question, 'halted').length > 0,
+    isOffered: (question) => inState(question, 'halted').some(({ stage }) => stage === 'paused'),
     wanted: () => ({ step: 'open', only_halted: true }),
   },
   openEarly: {

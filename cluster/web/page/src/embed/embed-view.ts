@@ -60,9 +60,10 @@ export function embedView({ card, play_currency: play, refunded }: Schemas['Embe
   const isVoid = ({ id, state }: CardMarket): boolean => state === 'voided' || refunded.includes(id);
   const row = (answer: Answer): TemplateResult => {
     const share = isVoid(answer.market) || answer.market.proposal?.cancels ? null : shareOf(answer);
+    const figure = answer.market.stage === 'out' ? msg('Out') : share === null ? '–' : chance(share);
     const hasWon = share === 1 && answer.market.result !== null;
     return html`<li class=${answer.look} .style=${`--share: ${100 * (share ?? 0)}%`}>
-      <bdi>${hasWon ? '✓ ' : ''}${answer.name}</bdi><b>${share === null ? '–' : chance(share)}</b>
+      <bdi>${hasWon ? '✓ ' : ''}${answer.name}</bdi><b>${figure}</b>
     </li>`;
   };
   const others = card.market_count - markets.length;

@@ -6,7 +6,7 @@ import { elapsed, now as serverTime } from '../state/clock';
 import { coinChart } from './coin-chart';
 import type { Candle, Market } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { answerOf, chanceOf, changeView, isOver, sideName, nameOf } from '../text/market-words';
+import { answerOf, chanceOf, changeView, hasClosed, isOver, sideName, nameOf } from '../text/market-words';
 import { chance } from '../text/numbers';
 import { bars } from '../parts/loading';
 import '../parts/price-chart';
@@ -128,7 +128,10 @@ export class EventChart extends View {
 /** Where a market's line ends: at its close, or where data ends. */
 function endOf(market: Market): number {
   const heard = serverTime() - (elapsed() - exchange.stream.heard);
-  return Math.min((isOver(market) && market.closes_at) || Infinity, Math.ceil(heard / GROWS_EVERY_MS) * GROWS_EVERY_MS);
+  return Math.min(
+    (hasClosed(market) && market.closes_at) || Infinity,
+    Math.ceil(heard / GROWS_EVERY_MS) * GROWS_EVERY_MS,
+  );
 }
 
 /** Loads the finest candles that fit. A market that is younger than the range gets finer ones. */
@@ -176,7 +179,8 @@ function pointsOf(market: Market, { data, step, loadedAt }: Candles, range: numb
     all.findLastIndex(([time]) => time <= end - range),
   );
   for (const [time, price] of all.slice(start)) if (time <= end) add(Math.max(time, end - range), price);
-  const last = isOver(market) ? market.last_price : chanceOf(market);
+  const isOut = market.stage === 'out'; // its last price would stand above the rivals that can still win
+  const last = isOut ? '0' : isOver(market) ? market.last_price : chanceOf(market);
   if (points.length) add(end, last === null ? points.at(-1)![1] : Number(last));
   return points;
 }

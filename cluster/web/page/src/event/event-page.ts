@@ -6,7 +6,7 @@ import '../operator/catalogue-editor';
 import { elapsed } from '../state/clock';
 import type { CardMarket, Event, Market, Outcome, Series } from '../state/contract';
 import './event-chart';
-import { leaderOf, resultView, withImpliedProposals } from './event-result';
+import { leaderOf, resultView } from './event-result';
 import { rulesView, summaryView } from './event-rules';
 import { evidenceView } from './evidence';
 import { exchange, RELOAD_MS } from '../state/exchange';
@@ -192,7 +192,7 @@ export class EventPage extends View {
 
   #view(event: Event): TemplateResult {
     entitle(titleOf(event));
-    const markets = withImpliedProposals(namedIn(event).map((market) => exchange.fresh(market)));
+    const markets = namedIn(event).map((market) => exchange.fresh(market));
     const lines = event.lines.map((line) => exchange.fresh(line));
     const market = [...markets, ...lines].find(({ id }) => id === this.#chosen);
     if (!market)

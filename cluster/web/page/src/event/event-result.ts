@@ -9,21 +9,12 @@ import { isRefunded } from '../state/refunds';
 import { ownResultWords, refundWords } from '../text/result-words';
 import { withMarkup } from '../text/language';
 
-/** The answer of an exclusive event that has won, or is proposed to. Only its own market has the proposal. */
+/** The answer of an exclusive event that has won, or is proposed to. */
 export const leaderOf = <T extends CardMarket>(markets: T[]): T | undefined =>
   markets.find(
     ({ event_kind: kind, result, proposal }) =>
       kind !== 'independent' && winnerOf(result ?? proposal?.price ?? null) === 'yes',
   );
-
-/** Gives the other answers the proposal that follows from a proposed winner. */
-export function withImpliedProposals<T extends CardMarket>(markets: T[]): T[] {
-  const leader = leaderOf(markets);
-  const proposal = leader?.proposal && { ...leader.proposal, price: '0' };
-  return markets.map((market) =>
-    proposal && market.state === 'closed' && !market.proposal ? { ...market, proposal } : market,
-  );
-}
 
 export const sourceView = ({ source, source_url: url }: Described): TemplateResult | string =>
   /^https?:/i.test(url) ? html`<a href=${url} rel="noreferrer nofollow" target="_blank">${source || url}</a>` : source;
@@ -39,7 +30,7 @@ function explanation(market: Market): string {
       str`Every 100 shares of ${sideName(market, 'yes')} paid ${yes}, and of ${sideName(market, 'no')} ${no}, whatever they had cost.`,
     );
   }
-  if (state !== 'closed') return msg('The answer is final. One moment…');
+  if (state === 'resolved' || state === 'voided') return msg('The answer is final. One moment…');
   if (!proposal) return msg('Trading is over. The answer has not been proposed yet.');
   if (proposal.disputed)
     return playCurrency

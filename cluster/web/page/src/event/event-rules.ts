@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Event, Market } from '../state/contract';
 import { sourceView } from './event-result';
 import { linkedText } from '../text/linked-text';
-import { isOver, sideName, nameOf } from '../text/market-words';
+import { hasClosed, sideName, nameOf } from '../text/market-words';
 import { closing, dollars, playCurrency } from '../text/numbers';
 import { rulesOf } from './text-changes';
 import { lazyView, onDemand } from '../parts/on-demand';
@@ -57,7 +57,7 @@ export function rulesView(event: Event, market: Market): TemplateResult {
   const payout = playCurrency
     ? msg(str`100 right shares pay ${dollars(100)}`)
     : msg(str`each right share pays ${dollars(1)}`);
-  const withoutTime = isOver(market)
+  const withoutTime = hasClosed(market)
     ? msg('The market is closed.')
     : playCurrency
       ? msg('When a moderator closes it.')
@@ -78,7 +78,7 @@ export function rulesView(event: Event, market: Market): TemplateResult {
               <dd>${closing(market.starts_at)}.</dd>`
           : ''
       }
-      <dt>${isOver(market) ? msg('Trading ended') : msg('Trading ends')}</dt>
+      <dt>${hasClosed(market) ? msg('Trading ended') : msg('Trading ends')}</dt>
       <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
       <dt>${msg('Payout')}</dt>
       <dd>${msg(str`The answer is published after trading has ended. Then ${payout} into your cash.`)}</dd>

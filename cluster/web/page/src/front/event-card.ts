@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Card, CardMarket, Outcome } from '../state/contract';
-import { leaderOf, withImpliedProposals } from '../event/event-result';
+import { leaderOf } from '../event/event-result';
 import { exchange } from '../state/exchange';
 import {
   answerOf,
@@ -47,7 +47,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
   if (!name) exchange.learnResults(shown);
   const others = (event.market_count ?? event.markets.length) - shown.length + event.lines.length;
   const traded = event.markets.length === 1 ? shown[0]!.volume : event.volume;
-  const results = resultsOf(event.name, withImpliedProposals(shown));
+  const results = resultsOf(event.name, shown);
   const noteRead = (): void => {
     if (event.last_edit !== undefined && !readEdits.has(event.id)) readEdits.set(event.id, event.last_edit);
   };
@@ -58,7 +58,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
       <h2><a href=${path()}>${translatable(titleOf(event))}</a></h2>
     </header>
     ${name && shown[0] ? periodView(event, shown[0]) : ''}
-    ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(withImpliedProposals(shown), path)}
+    ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(shown, path)}
     <footer>
       <span
         >${peopleView(event) ?? msg(str`${volume(traded)} face value`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
@@ -83,7 +83,10 @@ function matchView(event: Card, results: MatchResult[], path: Path): TemplateRes
   const below = !markets.every(isOver)
     ? html`<div class="picks">${results.map(button)}</div>`
     : winner && !isCancelled(winner)
-      ? html`<p class="result">${winner.result ? msg('Result') : msg('Proposed')}: ${nameOf(winner)}</p>`
+      ? html`<p class="result">
+          ${winner.result ? msg('Result') : winner.stage === 'disputed' ? msg('Disputed') : msg('Proposed')}:
+          ${nameOf(winner)}
+        </p>`
       : resultView(markets[0]!, `${msg('Result:')} `);
   return html`${scoreboard(event, results)}${below}`;
 }

@@ -24,7 +24,7 @@ function pricesOf(market: CardMarket): number[] {
     known.set(market.id, Object.assign(line, { askedAt: performance.now() }));
     if (wanted.push(market.id) === 1) setTimeout(load);
   }
-  const now = isOver(market) ? market.result : chanceOf(market);
+  const now = market.stage === 'out' ? '0' : isOver(market) ? market.result : chanceOf(market);
   const prices = now === null ? line.prices : [...line.prices, Number(now)];
   return prices.length === 1 ? [...prices, ...prices] : prices;
 }

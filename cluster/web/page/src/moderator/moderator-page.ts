@@ -4,7 +4,6 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { get, put, reason } from '../state/api';
 import type { Card, Event as Happening, List, Schemas } from '../state/contract';
-import { withImpliedProposals } from '../event/event-result';
 import { RELOAD_MS } from '../state/exchange';
 import { askFirst } from '../parts/confirmation';
 import { Loading } from '../parts/loading';
@@ -31,8 +30,8 @@ async function awaitingResult(): Promise<Card[]> {
   return data.filter(
     ({ series, markets, lines }) =>
       !series &&
-      [...withImpliedProposals(markets), ...lines].some(
-        ({ state, proposal }) => state === 'closed' && (!proposal || proposal.disputed),
+      [...markets, ...lines].some(
+        ({ state, stage }) => stage === 'disputed' || (state === 'closed' && stage === 'paused'),
       ),
   );
 }

@@ -11,7 +11,7 @@ import { choice } from '../parts/tabs';
 import { View } from '../parts/view';
 
 const ENDS_MINUTES = { '10 min': 10, '1 hour': 60, '1 day': 1_440, '1 week': 10_080 };
-const WINDOWS_SECONDS = { '1 minute': 60, '5 minutes': 300, '1 hour': 3_600, '1 day': 86_400 };
+const WINDOWS_SECONDS = { '5 minutes': 300, '1 hour': 3_600, '1 day': 86_400 };
 const PICTURE_PIXELS = 320;
 const ANSWERS_MAX = 20;
 const LIQUIDITY_MAX = 10_000_000;

@@ -2,7 +2,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { get } from '../state/api';
-import { approvals, loadApprovals } from '../wallet/approvals';
+import { loadApprovals } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
 import type { Market, Schemas, Withdrawal } from '../state/contract';
 import { chainNotice } from './chain-notice';
@@ -18,7 +18,6 @@ import {
   hasPasskey,
   hasRealMoney,
   hasCode,
-  signsByCode,
   isTestWallet,
   type Wallet,
   walletTrouble,
@@ -237,7 +236,6 @@ export class MoneyPanel extends View {
       ${this.#onlyDeposits ? (this.#isCovered ? '' : this.#form()) : html`<div id="money-panel" role="tabpanel" aria-labelledby="money-${this.tab}">${this.#form()}</div>`}
       ${stopWaitingView()}
       ${this.#isElsewhere ? html`<small>${msg(str`Your wallet is on another network. This exchange uses ${networkName(status.vault.chain_id)}.`)}</small>` : ''}
-      ${signsByCode() && approvals()?.available === false ? html`<p>${withMarkup(str`A contract wallet cannot withdraw on this page. It withdraws all its cash by calling ${html`<code>requestExit</code>`} on the vault, ${status.vault.address}. Never send USDC to that address: it would be lost.`)}</p>` : ''}
       ${this.#withdrawals.isListOld ? html`<small>${msg('The state of your withdrawals cannot be read at the moment.')}</small>` : ''}
       ${this.tab === 'deposit' && status.vault.fast_deposits ? html`<small>${translatable(FAST_RISK)}</small>` : ''}
       ${this.tab === 'deposit' ? chainNotice() : ''} ${this.#showsAddress() ? this.#receiving() : ''}
@@ -349,7 +347,7 @@ export class MoneyPanel extends View {
       if (this.tab === 'withdraw') {
         const withdrawals = this.#withdrawals;
         const exact = withRest(amount, cashNow());
-        if (await withdrawals.request(wallet, session.address, decimal(exact))) {
+        if (await withdrawals.request(decimal(exact))) {
           this.#enter(''); // or one more click would withdraw it again
           await withdrawals.readList();
           this.done = msg(str`${dollars(exact - withdrawals.fee)} will be paid out.`);

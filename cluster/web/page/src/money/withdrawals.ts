@@ -10,10 +10,9 @@ import { withMarkup } from '../text/language';
 import { amountHint, dollars, fee, read, typedAll, withRest } from '../text/numbers';
 import { obtainApproval } from '../wallet/approval-dialog';
 import { loadApprovals, pageApproval } from '../wallet/approvals';
-import { currentWallet, hasPasskey, type Wallet } from '../wallet/wallet';
+import { currentWallet, hasPasskey } from '../wallet/wallet';
 import { WITHDRAWAL } from '../wallet/limit-proposal';
 import { arrival } from './money-views';
-import { withdrawWithKey } from './withdrawal-key';
 import { agents } from '../agents/agents';
 
 const UNUSED_EVERY_MS = 30_000; // for money that is on its way while nobody uses the page
@@ -31,18 +30,16 @@ type Terms = Schemas['WithdrawalTerms'];
  * Asks the exchange to pay `amount` to the wallet. Returns false if its owner gives no approval for that. `check` runs
  * at the last moment, and may throw.
  */
-async function withdraw(wallet: Wallet, owner: string, amount: string, check: () => Promise<void>): Promise<boolean> {
+async function withdraw(amount: string, check: () => Promise<void>): Promise<boolean> {
   let tappedAt = elapsed();
-  const { available, required } = await loadApprovals();
-  if (available && !pageApproval()?.may_withdraw) {
+  const { required } = await loadApprovals();
+  if (!pageApproval()?.may_withdraw) {
     if (!(await obtainApproval(required && !pageApproval() ? WITHDRAWAL : undefined))) return false;
     tappedAt = elapsed();
   }
   await check();
   try {
-    await (available
-      ? post('/v1/withdrawals', { amount }, newKey(), tappedAt)
-      : withdrawWithKey(wallet, owner, amount, tappedAt));
+    await post('/v1/withdrawals', { amount }, newKey(), tappedAt);
   } catch (error) {
     if (!(error instanceof Failure && error.status === 'unknown')) throw error;
     unsureUntil = elapsed() + SETTLED_MS;
@@ -87,9 +84,9 @@ export class Withdrawals implements ReactiveController {
   }
 
   /** Withdraws at the fee that is shown. Returns false if the owner gives no approval. */
-  async request(wallet: Wallet, owner: string, amount: string): Promise<boolean> {
+  async request(amount: string): Promise<boolean> {
     const shown = this.#terms!;
-    const isRequested = await withdraw(wallet, owner, amount, () => this.#checkFee(shown));
+    const isRequested = await withdraw(amount, () => this.#checkFee(shown));
     if (isRequested) this.#listedFor = undefined;
     return isRequested;
   }

@@ -19,6 +19,12 @@ const LEVELS = {
   halted: 'takes nothing',
   stopped: 'was stopped by a kill switch',
 };
+const LOOKS: Partial<Record<string, TemplateResult>> = {
+  signed: html`<b>● Signed</b>`,
+  proposed: html`<span>○ Proposed</span>`,
+  out: html`<span>○ Out</span>`,
+  disputed: html`<b class="down">▲ Disputed</b>`,
+};
 const BATCH_STATES = { sealed: 'Waits for signatures or the chain', posted: 'On the chain', safe: 'Safe, not final' };
 
 /** How the exchange is, and which markets wait for a decision. It changes nothing: it shows the commands that do. */
@@ -28,7 +34,7 @@ export class OperatorPage extends View {
   @state() private copied = '';
   #timer?: ReturnType<typeof setTimeout>;
   readonly #overview = new Loading(() => get<Overview>('/v1/operator'));
-  readonly #markets = new Loading(closedMarkets);
+  readonly #markets = new Loading(stoppedMarkets);
 
   readonly #opened = (): void => void this.#logIn();
 
@@ -148,7 +154,7 @@ export class OperatorPage extends View {
         ${
           markets.length
             ? html`<ul>
-                ${markets.map((market) => this.#decision(market, Boolean(market.challenge_seconds ?? challenge)))}
+                ${markets.map((market) => this.#decision(market))}
               </ul>`
             : html`<p class="empty">${this.#markets.isKnown ? 'No market waits for a decision.' : 'Unknown.'}</p>`
         }
@@ -246,42 +252,46 @@ export class OperatorPage extends View {
     </li>`;
   }
 
-  #decision({ id, name, proposal, stake, ...market }: Decision, canBeDisputed: boolean): TemplateResult {
-    const command = proposal ? 'resolution decide' : canBeDisputed ? 'resolution propose' : 'market resolve';
+  #decision({ id, name, proposal, stake, ...market }: Decision): TemplateResult {
+    const command = proposal ? 'resolution decide' : 'resolution propose';
     const proposed = proposal && answerOf({ ...market, id, name, result: proposal.price });
-    const look = !proposal
-      ? html`<b>● No answer</b>`
-      : proposal.disputed
-        ? html`<b class="down">▲ Disputed</b>`
-        : html`<span>○ Proposed</span>`;
+    const look = LOOKS[market.stage ?? ''] ?? html`<b>● No answer</b>`;
     const event = eventNameOf({ ...market, name });
     const facts = [
-      market.closes_at && `closed ${closing(market.closes_at)}`,
+      market.state === 'closed' && market.closes_at && `closed ${closing(market.closes_at)}`,
+      market.stage === 'signed' && 'a result waits for a second person',
       proposed && `proposed ${proposed}`,
       proposal?.final_at && !proposal.disputed && `final at ${closing(proposal.final_at)}, unless disputed`,
       namesWinner({ ...market, proposal }) && 'this also decides the other answers of the event',
     ];
     const choice = (outcome: Outcome, price: number): TemplateResult =>
       this.#command(`quorumbook ${command} ${id} ${price}`, `Copy, if ${sideName(market, outcome)} is right`);
-    const waits = proposal && !proposal.disputed;
+    const steps =
+      market.stage === 'signed'
+        ? this.#command('quorumbook todo', 'Copy, to see it')
+        : proposal && !proposal.disputed
+          ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong')
+          : [choice('yes', 1), choice('no', 0)];
     return html`<li class="alarm">
       ${look}
       <div>
         ${event && `${event}: `}<a href="/events/${market.event}?market=${id}">${name}</a><br />
         <b>${dollars(stake)} at stake</b><br />
         <small>${facts.filter(Boolean).join(' · ')}</small>
-        ${waits ? this.#command(`quorumbook resolution dispute ${id}`, 'Copy, if this is wrong') : [choice('yes', 1), choice('no', 0)]}
+        ${steps}
       </div>
     </li>`;
   }
 }
 
-async function closedMarkets(): Promise<Market[]> {
+async function stoppedMarkets(): Promise<Market[]> {
   const markets: Market[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page: List<Market> = await get(`/v1/markets?state=closed&limit=500${cursor && `&cursor=${cursor}`}`);
-    markets.push(...page.data);
-    cursor = page.next_cursor;
+  for (const state of ['halted', 'closed']) {
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const page: List<Market> = await get(`/v1/markets?state=${state}&limit=500${cursor && `&cursor=${cursor}`}`);
+      markets.push(...page.data);
+      cursor = page.next_cursor;
+    }
   }
   return markets;
 }
@@ -301,7 +311,8 @@ function undecided(markets: Market[]): Decision[] {
     if (won.has(event)) won.set(event, Math.max(won.get(event)!, Number(interest)));
   }
   return markets
-    .filter(({ event, proposal }) => proposal || !won.has(event))
+    .filter(({ state, stage }) => state === 'closed' || stage !== 'paused') // a mere halt is among the pauses
+    .filter(({ log_name: name, proposal }) => name && !proposal?.follows_winner) // a spare place has no name
     .map((one) => ({ ...one, stake: namesWinner(one) ? won.get(one.event)! : Number(one.open_interest) }))
     .sort((one, other) => other.stake - one.stake);
 }

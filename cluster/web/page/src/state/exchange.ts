@@ -17,7 +17,7 @@ import type {
   Status,
   Trade,
 } from './contract';
-import { isOutdated, isOver } from '../text/market-words';
+import { isOutdated } from '../text/market-words';
 import { usePlayCurrency } from '../text/numbers';
 import { onWake } from './resuming';
 import { Stream } from './stream';
@@ -148,12 +148,16 @@ class Exchange {
     const before = market.change_24h === null ? null : Number(market.last_price) - Number(market.change_24h);
     const change =
       before === null || ticker.last_price === null ? market.change_24h : String(Number(ticker.last_price) - before);
-    return { ...market, ...ticker, id: market.id, change_24h: change };
+    // A result that was withdrawn ends with the next ticker that trades, before the market is loaded again.
+    const trades = ticker.state === 'open' && market.stage !== 'trading' && { stage: 'trading', proposal: null };
+    return { ...market, ...ticker, ...trades, id: market.id, change_24h: change };
   }
 
-  /** Loads the results of those markets that are over, until they have one. */
+  /** Loads the results of those markets that are halted or paid, until they have a final one. */
   learnResults(markets: CardMarket[]): void {
-    const waiting = markets.filter((market) => isOver(market) && market.result === null && market.state !== 'closed');
+    const waiting = markets.filter(
+      ({ state, result }) => result === null && ['halted', 'resolved', 'voided'].includes(state),
+    );
     if (waiting.length) this.learn(waiting.map(({ id }) => id)).catch(() => undefined);
   }
 
@@ -197,8 +201,7 @@ class Exchange {
     const wanted = [...new Set(numbers)].filter((id) => {
       const known = this.markets.get(id);
       const isDue = elapsed() >= (this.#askAgainAt.get(id) ?? 0);
-      // A note can come at any time during a halt, and then no state changes.
-      return isDue && (!known || known.state === 'halted' || isOutdated(known, this.fresh(known)));
+      return isDue && (!known || isOutdated(known, this.fresh(known)));
     });
     if (!wanted.length) return;
     for (const id of wanted) this.#askAgainAt.set(id, elapsed() + RELOAD_MS);

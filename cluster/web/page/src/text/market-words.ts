@@ -67,7 +67,9 @@ export function timeWords(
   if (markets.some((market) => market.postponed && !isOver(market))) return msg('postponed');
   const start = !series && markets.find((market) => !isOver(market))?.starts_at;
   if (start) return start > now() ? msg(str`starts ${shortTime(start)}`) : msg(str`started ${shortTime(start)}`);
-  return end ? (markets.every(isOver) ? msg(str`closed ${write(end)}`) : msg(str`closes ${write(end)}`)) : '';
+  if (!end) return '';
+  if (markets.every(hasClosed)) return msg(str`closed ${write(end)}`);
+  return markets.every(isOver) ? '' : msg(str`closes ${write(end)}`);
 }
 
 /** "Bergen v Oslo · Draw" */
@@ -135,11 +137,14 @@ export function chanceOf({
   return high && Number(high) < Number(last) ? high : last;
 }
 
-export const isOver = ({ state }: CardMarket): boolean => ['closed', 'resolved', 'voided'].includes(state);
+export const hasClosed = ({ state }: CardMarket): boolean => ['closed', 'resolved', 'voided'].includes(state);
 
-/** Whether a market must be loaded again. Tickers have its state, but no times, proposal or result. */
+/** Whether it shows a result in place of prices. A market with a proposal is only halted until that is final. */
+export const isOver = (market: CardMarket): boolean => hasClosed(market) || Boolean(market.proposal);
+
+/** Whether a market must be loaded again. Tickers have its state, but no stage, times, notes or result. */
 export const isOutdated = (loaded: Market, fresh: Market): boolean =>
-  (fresh.state === 'halted' && loaded.state !== 'halted') || // it may have got a note
+  [loaded.state, fresh.state].includes('halted') ||
   (isOver(fresh) && (loaded.state !== fresh.state || loaded.result === null));
 
 /** The side that a result pays in full, if any. */
@@ -149,11 +154,15 @@ export const winnerOf = (result: string | null): Outcome | undefined =>
 export const isCancelled = (market: Pick<CardMarket, 'id' | 'state' | 'result'>): boolean =>
   market.state === 'voided' || isRefunded(market);
 
+const outWords = (finalAt?: number | null): string =>
+  finalAt ? msg(str`Out, final at ${shortTime(finalAt)}`) : msg('Out');
+
 /** What a market has come to, or is proposed to: YES, NO, or a price between them. */
 export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMarket>): string => {
   const { result, proposal } = market;
   if (isCancelled(market)) return msg('Cancelled');
   if (result === null && proposal?.cancels) return msg('Being cancelled');
+  if (result === null && market.stage === 'out') return outWords(proposal?.final_at);
   const price = result ?? proposal?.price;
   if (!price) return msg('Answer to come');
   const winner = winnerOf(price);
@@ -174,7 +183,7 @@ export const parlayResult = (paid: string): string =>
   Number(paid) ? msg(str`Your parlay paid ${dollars(paid)}`) : msg('Your parlay did not win');
 
 export function chanceView(market: Market): TemplateResult {
-  if (isOver(market)) return html`<p class="chance"><b>${answerOf(market)}</b></p>`;
+  if (isOver(market)) return html`<p class="chance decided"><b>${answerOf(market)}</b></p>`;
   const price = chanceOf(market);
   return html`<p class="chance"><b class="live">${price ? chance(price) : '–'}</b>${changeView(market)}</p>`;
 }

@@ -66,6 +66,7 @@ export function obstacleOf({ market, outcome, side, kind, held, order, preview }
   const { state } = market;
   if (exchange.stream.state !== 'live') return msg('Waiting for live prices');
   if (isOver(market)) return msg('Trading is over');
+  if (market.stage === 'signed') return msg('A result is being confirmed');
   if (state === 'halted') return msg('Trading is paused');
   if (state === 'created' || state === 'uncrossing') return msg('Trading has not begun');
   if (

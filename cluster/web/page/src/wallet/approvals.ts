@@ -45,7 +45,7 @@ export async function loadApprovals(): Promise<Approvals> {
   const value = await get<Approvals>('/v1/approvals');
   // A late answer may be from before an approval.
   if (request > (known?.request ?? 0)) known = { account, value, request };
-  if (value.available) forgetWithdrawalKeys();
+  forgetWithdrawalKeys();
   resumeApprovals(loadApprovals);
   redrawNow();
   return value;

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-67YFKAZD.js";import"./chunk-26GUGQUX.js";import"./chunk-IVD5BUGN.js";import"./chunk-4PZDRIHS.js";import"./chunk-EW5OMJWM.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

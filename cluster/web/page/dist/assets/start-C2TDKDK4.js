@@ -1,1 +1,0 @@
-import{h as o,r as t}from"./chunk-EW5OMJWM.js";t().then(()=>{document.querySelector(".old-browser").textContent=o("This browser is too old to show the page correctly. Update it before you bet.")}).then(()=>import("./main-RUE5ZDPF.js")).catch(e=>{throw document.querySelector("quorumbook-page").textContent=o("A part of this page did not load. Load the page again."),e});
