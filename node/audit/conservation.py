@@ -315,7 +315,7 @@ def _check_books(state: CanonicalState) -> Iterable[str]:
             best_ask[order.market] = min(price, best_ask.get(order.market, price))
     for market in state.markets:
         bid, ask = best_bid.get(market.number, 0), best_ask.get(market.number, PRICE_SCALE)
-        is_emptying = market.state == HALTED and market.jobs > 0  # An auction that was halted.
+        is_emptying = market.state == HALTED and market.sweeps > 0  # An auction that was halted.
         if bid >= ask and market.state not in _CROSSING and not is_emptying:
             yield f"the book of market {market.number} is crossed: bid {bid}, ask {ask}"
         if market.orders != count[market.number]:
