@@ -16,7 +16,7 @@ NO_FALLBACK: Final[i64] = -1
 SEVERAL_PAIRS: Final[i64] = -1
 ESTABLISHED: Final[i64] = 1
 UNTRADED: Final[i64] = 2
-LOWERED: Final[i64] = 4
+LATE: Final[i64] = 4
 FLAG_BITS: Final[i64] = 3
 MOST_LOTS: Final[i64] = 1 << 46
 """Above it, both sums are halved, so that the value fits into 64 bits."""
@@ -41,12 +41,12 @@ class Fallback(Record):
         self.pair: i64 = 0
         # Whether the first period is over.
         self.is_established: bool = False
-        # Whether it is an outcome that has not traded, although its pool's first period is over.
+        # Whether it is an outcome that has never traded, or first after its pool's first period.
         self.is_untraded: bool = False
-        # Whether it is an outcome whose first trade has lowered its share.
-        self.is_lowered: bool = False
-        # The part of its start that it holds for such outcomes, in ten thousandths.
-        self.borrowed: i64 = 0
+        self.is_late: bool = False
+        # A late outcome's own average at the start of the period, in ten thousandths of its start,
+        # so that results scale both alike. It is 0 in the outcome's own first period.
+        self.ratio: i64 = 0
         # Whether the next piece names the pool's prices that have changed.
         self.is_due: bool = False
         self.page: Page | None = None
@@ -65,14 +65,9 @@ class Fallback(Record):
         self.value = 0
         self.lots = 0
 
-    def surplus(self) -> i64:
-        """Return how much of its start it holds for outcomes that were lowered."""
-        return (self.start * self.borrowed + PRICE_SCALE // 2) // PRICE_SCALE
-
-    def hold(self, start: i64, surplus: i64) -> None:
-        """Set its start, and how much of that is borrowed; the page must be touched."""
-        self.start = start
-        self.borrowed = 0 if start == 0 else max(0, surplus) * PRICE_SCALE // start
+    def set_ratio(self, price: i64, share: i64) -> None:
+        """Store a late outcome's own average; the page must be touched."""
+        self.ratio = max(1, price * PRICE_SCALE // max(1, share))
 
     def average(self) -> i64:
         """Return the average price of the period's trades, of which there must be some."""
@@ -87,7 +82,7 @@ class Fallback(Record):
         """Append the record's bytes."""
         write_pair(out, self.market, self.start)
         flags = (ESTABLISHED if self.is_established else 0) | (UNTRADED if self.is_untraded else 0)
-        flags |= (LOWERED if self.is_lowered else 0) | self.borrowed << FLAG_BITS
+        flags |= (LATE if self.is_late else 0) | self.ratio << FLAG_BITS
         write_pair(out, flags, 1 if self.is_due else 0)
         write_i64_le(out, self.published)
         write_i64_le(out, self.value)

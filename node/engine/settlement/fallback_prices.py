@@ -9,9 +9,10 @@ So neither two owners, nor all trades within `PERIOD_NS`, move an established pr
 three steps: from one edge of the present period's range to the other, and one step in the next.
 That holds between results. When an outcome loses, the others' earlier moves are scaled up, too.
 
-An outcome that has not traded has no price, only a share of what the others leave. Its first trade
-may lower that share at once, but only in favour of other such outcomes. They borrow that surplus:
-it never scales up an established price when they lose, until trades have confirmed it step by step.
+An outcome that first trades after that period has only an equal share of what the others have left.
+So it keeps an average of its own, and `corrected` moves the difference among such late outcomes.
+That never changes a start, so results scale as they would without it, and other outcomes' prices
+stay as they are. A late outcome always pays between its share and its own average.
 """
 
 from __future__ import annotations
@@ -33,8 +34,6 @@ FALLBACK_REVISION: Final = 3
 """The first revision of the vault's version 3 that reads fallback prices."""
 PERIOD_NS: Final[i64] = 1_800 * NANOSECONDS_PER_SECOND
 STEP: Final[i64] = 300
-HANDED_BACK_MAX: Final[i64] = 500
-"""The most that a lowered outcome gets back when its event's last one first trades."""
 INERTIA_DIVISOR: Final[i64] = 100
 """The price at a period's start weighs as much as this part of the open interest."""
 
@@ -59,105 +58,43 @@ def count_trade(
     own.add_trade(value, lots)
     if own.is_untraded:
         own.is_untraded = False
-        lower_share(state, vault, market, own.average())
+        own.is_late = period.is_established
 
 
-def lower_share(state: State, vault: Vault, market: Market, price: i64) -> None:
-    """Lower an outcome's share to the price of its first trade, if others can take the surplus.
-
-    Every owner has the same position in all untraded outcomes, so moving a share between them
-    changes no payout. The last one has no such takers. The vault scales all prices up to 1 USDC, so
-    lowering it would let one trade with oneself raise every established price. It only hands some
-    of what it has borrowed back, or else whoever buys it cheaply would get everybody's surplus.
-    """
-    markets = open_markets(market)
-    starts = base_prices(vault, markets)
-    # The trade reflects the pending proposals, which the starts do not.
-    total: i64 = sum([starts[place] for place in without_proposal(markets)])
-    left = left_by_results(markets)
-    start: i64 = starts[markets.index(market)]
-    if proposed_price(market) != NO_FALLBACK or price * total >= start * left:
+def note_untraded(state: State, vault: Vault, markets: list[Market]) -> None:
+    """Mark the outcomes of a pool that begins, if all their trades will be counted."""
+    if not vault.has_fallbacks or state.rules_version < since.FIRST_TRADES_LOWER_SHARES:
         return
-    for place in range(len(markets)):
-        fallback = vault.fallback_of(markets[place])
-        state.touch(fallback.page)
-        fallback.start = starts[place]
-    own = vault.fallback_of(market)
-    excess = start - price * total // left  # Rounds down.
-    takers = untraded_rivals(vault, market)
-    if len(takers) > 0:
-        own.is_lowered = True
-        move_share(state, own, excess, takers)
-        return
-    givers = lowered_rivals(vault, market)
-    number: i64 = len(givers)
-    if number > 0:
-        each = min(excess // (number + 1), HANDED_BACK_MAX * total // left)  # Rounds down.
-        move_share(state, own, min(each * number, own.surplus()), givers)
-
-
-def pass_surplus_on(state: State, vault: Vault, market: Market) -> None:
-    """Take what an outcome has borrowed away, because it may lose.
-
-    Its share then goes to all others in proportion. With the surplus, one trade with oneself before
-    an expected loss could nearly double an established favourite.
-    """
-    own = vault.fallback_of(market)
-    if own.borrowed == 0:
-        return
-    others = untraded_rivals(vault, market)
-    if len(others) == 0:
-        others = lowered_rivals(vault, market)
-    if len(others) > 0:
-        move_share(state, own, own.surplus(), others)
-
-
-def trading_rivals(market: Market) -> list[Market]:
-    """Return the other open outcomes of an event that have no undisputed proposal."""
-    others = [other for other in open_markets(market) if other is not market]
-    return [others[place] for place in without_proposal(others)]
-
-
-def untraded_rivals(vault: Vault, market: Market) -> list[Fallback]:
-    """Return the records of the untraded ones: the named, or else the placeholders."""
-    found = [other for other in trading_rivals(market) if vault.fallback_of(other).is_untraded]
-    named = [other for other in found if other.is_named]
-    return [vault.fallback_of(other) for other in (named if len(named) > 0 else found)]
-
-
-def lowered_rivals(vault: Vault, market: Market) -> list[Fallback]:
-    """Return the records of those whose first trade has lowered their share."""
-    found = [vault.fallback_of(other) for other in trading_rivals(market)]
-    return [fallback for fallback in found if fallback.is_lowered]
-
-
-def move_share(state: State, own: Fallback, amount: i64, others: list[Fallback]) -> None:
-    """Move a part of an outcome's start to others, in equal parts. Untraded ones only borrow it."""
-    state.touch(own.page)
-    own.hold(own.start - amount, own.surplus() - amount)
-    parts = divide(amount, [1] * len(others))
-    for index in range(len(others)):
-        other = others[index]
-        part: i64 = parts[index]
-        state.touch(other.page)
-        other.hold(other.start + part, other.surplus() + (part if other.is_untraded else 0))
+    for market in markets:
+        if market.event.is_exclusive and market.volume == 0:
+            own = vault.fallback_of(market)
+            state.touch(own.page)
+            own.is_untraded = True
 
 
 def establish_before_result(state: State, market: Market) -> None:
     """End an event's first period when an outcome that has traded gets a proposal or a result.
 
-    Later trades reflect that result, so they must not be scaled up with the earlier ones. After
-    the first period, the outcome gives up what it has borrowed instead.
+    Later trades reflect that result, so they must not be scaled up with the earlier ones.
     """
     vault = state.vault
     if vault is None or not vault.has_fallbacks or market.pooled is None:
         return
     if not market.event.is_exclusive:
         return
-    if vault.fallback_of(market.first_of_pool()).is_established:
-        pass_surplus_on(state, vault, market)
-    elif vault.fallback_of(market).lots != 0:
-        restart_averages(state, vault, market)
+    if not vault.fallback_of(market.first_of_pool()).is_established:
+        if vault.fallback_of(market).lots != 0:
+            restart_averages(state, vault, market)
+        return
+    markets = open_markets(market)
+    if len(markets) > 0 and state.rules_version >= since.FIRST_TRADES_LOWER_SHARES:
+        trading = [markets[place] for place in without_proposal(markets)]
+        shares = trading_starts(markets, base_prices(vault, markets))
+        for index in range(len(trading)):
+            own = vault.fallback_of(trading[index])
+            if own.is_late and own.ratio == 0:  # Its own first period ends for the same reason.
+                state.touch(own.page)
+                own.set_ratio(own_price(trading[index], own, shares[index]), shares[index])
 
 
 def restart_averages(state: State, vault: Vault, market: Market) -> None:
@@ -170,31 +107,24 @@ def restart_averages(state: State, vault: Vault, market: Market) -> None:
     starts = base_prices(vault, markets)
     trading = without_proposal(markets)
     prices = averages(vault, markets, starts)
+    shares = trading_starts(markets, starts)
     if market.event.is_exclusive:
         before = [starts[place] for place in trading]
         is_scaled_down = left_by_results(markets) >= sum(before)
         prices = divide(sum(before), prices) if is_scaled_down else before
     for index in range(len(trading)):
         starts[trading[index]] = prices[index]
-    period = vault.fallback_of(market.first_of_pool())
-    notes_untraded = (
-        state.rules_version >= since.FIRST_TRADES_LOWER_SHARES
-        and market.event.is_exclusive
-        and not period.is_established
-    )
-    confirmed: i64 = 0
-    for other in markets:
-        if vault.fallback_of(other).is_lowered and vault.fallback_of(other).lots != 0:
-            confirmed = STEP  # So far could that period have lowered it anyway.
+    new_shares = trading_starts(markets, starts)
+    for index in range(len(trading)):
+        own = vault.fallback_of(markets[trading[index]])
+        if own.is_late:
+            state.touch(own.page)
+            own.set_ratio(own_price(markets[trading[index]], own, shares[index]), new_shares[index])
     for place in range(len(markets)):
         own = vault.fallback_of(markets[place])
         state.touch(own.page)
-        if notes_untraded:
-            # Not `own.lots`: that lacks the fills from before the vault's revision was known.
-            own.is_untraded = markets[place].volume == 0
         own.restart(starts[place])
-        if confirmed != 0:
-            own.hold(own.start, own.surplus() - confirmed)
+    period = vault.fallback_of(market.first_of_pool())
     state.touch(period.page)
     period.is_established = True
 
@@ -229,13 +159,68 @@ def fallback_prices(vault: Vault, markets: list[Market]) -> list[int]:
         return []
     prices: list[int] = [proposed_price(market) for market in markets]
     trading = without_proposal(markets)
-    others = averages(vault, markets, base_prices(vault, markets))
+    base = base_prices(vault, markets)
+    others = averages(vault, markets, base)
     if len(trading) < len(markets):
         # The vault scales all prices of an event alike, so the others must make room here.
         others = scale_to(left_by_results(markets), [markets[place] for place in trading], others)
+    outcomes = [markets[place] for place in trading]
+    others = corrected(vault, outcomes, trading_starts(markets, base), others)
     for index in range(len(trading)):
         prices[trading[index]] = others[index]
     return prices
+
+
+def own_price(market: Market, own: Fallback, share: i64) -> i64:
+    """Return a late outcome's own average: plain in its first period, and slow after that."""
+    if own.ratio == 0:
+        return share if own.lots == 0 else own.average()
+    start = min(PRICE_SCALE, (share * own.ratio + PRICE_SCALE // 2) // PRICE_SCALE)
+    average = own.average_with(start, market.open_interest // INERTIA_DIVISOR + 1)
+    return max(start - STEP, min(average, start + STEP))
+
+
+def corrected(
+    vault: Vault, outcomes: list[Market], shares: list[int], prices: list[int]
+) -> list[int]:
+    """Return the prices with late outcomes lowered to their own averages, as far as possible.
+
+    Untraded outcomes take the surplus. Every owner holds those equally, so that changes no other
+    payout. Without any, late outcomes take it up to their own averages. The rest stays, because the
+    vault scales all prices up to 1 USDC: one trade with oneself could raise an established price.
+    """
+    excess: list[int] = []
+    for index in range(len(outcomes)):
+        own = vault.fallback_of(outcomes[index])
+        late = own.is_late
+        excess.append(prices[index] - own_price(outcomes[index], own, shares[index]) if late else 0)
+    given = [max(0, one) for one in excess]
+    moved: i64 = sum(given)
+    if moved == 0:
+        return prices
+    untraded = [1 if vault.fallback_of(market).is_untraded else 0 for market in outcomes]
+    taken = [untraded[index] if outcomes[index].is_named else 0 for index in range(len(outcomes))]
+    if sum(taken) == 0:
+        taken = untraded
+    if sum(taken) == 0:
+        taken = [max(0, -one) for one in excess]
+        room: i64 = sum(taken)
+        moved = min(moved, room)
+    given, taken = divide(moved, given), divide(moved, taken)
+    # Steps can take the sum above 1 USDC, and settlers refuse a single price above that.
+    return [
+        min(PRICE_SCALE, prices[index] - given[index] + taken[index])
+        for index in range(len(outcomes))
+    ]
+
+
+def trading_starts(markets: list[Market], base: list[int]) -> list[int]:
+    """Return the starts of the open `markets` without a proposal, scaled to what those leave."""
+    trading = without_proposal(markets)
+    starts = [base[place] for place in trading]
+    if len(markets) == 0 or not markets[0].event.is_exclusive:
+        return starts
+    return scale_to(left_by_results(markets), [markets[place] for place in trading], starts)
 
 
 def base_prices(vault: Vault, markets: list[Market]) -> list[int]:
@@ -276,9 +261,7 @@ def averages(vault: Vault, markets: list[Market], base: list[int]) -> list[int]:
     multiplied when the favourite loses.
     """
     trading = without_proposal(markets)
-    starts = [base[place] for place in trading]
-    if markets[0].event.is_exclusive:
-        starts = scale_to(left_by_results(markets), [markets[place] for place in trading], starts)
+    starts = trading_starts(markets, base)
     if not vault.fallback_of(markets[0].first_of_pool()).is_established:
         return starts
     prices: list[int] = []

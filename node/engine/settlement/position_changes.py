@@ -28,7 +28,11 @@ from quorumbook.node.engine.records.vault_account import (
     vault_account_of,
 )
 from quorumbook.node.engine.settlement.batch_payload import BYTES_OF_DATE
-from quorumbook.node.engine.settlement.fallback_prices import count_trade, establish_before_result
+from quorumbook.node.engine.settlement.fallback_prices import (
+    count_trade,
+    establish_before_result,
+    note_untraded,
+)
 from quorumbook.node.engine.settlement.gas_budget import (
     DATE_GAS,
     ENTRY_GAS,
@@ -272,6 +276,7 @@ def begin_pool(state: State, vault: Vault, market: Market) -> None:
         vault.add_pooled(outcome, first.number, BEGINS)
         if outcome.is_settled:
             record_final_price(state, outcome)
+    note_untraded(state, vault, markets)
     size = BYTES_OF_NEW_POOL + BYTES_OF_NEW_MARKET * len(markets)
     add_cost(state, vault, POOL_GAS * (len(markets) + 1), size)
     note_new_fallbacks(state, market)

@@ -8,7 +8,7 @@ from mypy_extensions import i64
 from quorumbook.node.domain import identifiers, vault_records
 from quorumbook.node.domain.vault_commands import CHAIN_SIGNATURE_SIZE, CHAIN_VALUE_SIZE
 from quorumbook.node.engine.records.background_job import EXIT_VAULT
-from quorumbook.node.engine.records.fallback import ESTABLISHED, FLAG_BITS, LOWERED, UNTRADED
+from quorumbook.node.engine.records.fallback import ESTABLISHED, FLAG_BITS, LATE, UNTRADED
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import BEGINS, PRICED
 from quorumbook.node.engine.records.replica_report import (
@@ -151,8 +151,8 @@ def load_fallback(state: State, vault: Vault, value: bytes, offset: i64) -> None
     flags = i32_at(value, offset + vault_records.FALLBACK_FLAGS)
     fallback.is_established = flags & ESTABLISHED != 0
     fallback.is_untraded = flags & UNTRADED != 0
-    fallback.is_lowered = flags & LOWERED != 0
-    fallback.borrowed = flags >> FLAG_BITS
+    fallback.is_late = flags & LATE != 0
+    fallback.ratio = flags >> FLAG_BITS
     fallback.is_due = i32_at(value, offset + vault_records.FALLBACK_DUE) != 0
     fallback.published = read_i64_le(value, offset + vault_records.FALLBACK_PUBLISHED)
     fallback.value = read_i64_le(value, offset + vault_records.FALLBACK_VALUE)

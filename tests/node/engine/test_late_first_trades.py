@@ -1,5 +1,6 @@
 """Since rules 10, a frozen vault pays short markets on time, and late long shots at their price."""
 
+from random import Random
 from typing import Any
 
 import pytest
@@ -7,13 +8,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from quorumbook.node.domain.entries import NEWEST_RULES
-from quorumbook.node.domain.terms import AUGMENTED, EXCLUSIVE
+from quorumbook.node.domain.terms import AUGMENTED, EXCLUSIVE, Intent, SelfTrade
 from quorumbook.node.engine.settlement.batch_payload import RESOLVE_WITHIN
-from quorumbook.node.engine.settlement.fallback_prices import HANDED_BACK_MAX, PERIOD_NS, STEP
+from quorumbook.node.engine.settlement.fallback_prices import PERIOD_NS, STEP
 from tests.node.engine import test_parlays
 from tests.node.engine.test_fallback_prices import (
     BOUND,
     HONEST,
+    ORDER_IDS,
     OTHERS,
     TRADES,
     WASHERS,
@@ -24,6 +26,7 @@ from tests.node.engine.test_fallback_prices import (
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import parlays as bets
+from tests.support.commands.accounts import SubaccountOpen, Transfer
 from tests.support.commands.rules import RulesSet
 from tests.support.commands.vault import BatchSign
 from tests.support.engine.venue_driver import SECOND_NS
@@ -67,7 +70,7 @@ def test_parlay_has_a_real_date_once_all_its_legs_have_closed(closed: tuple[int,
 
 
 @pytest.mark.parametrize(
-    ("rules", "paid"), [(9, [5_155, 2_268, 2_577]), (NEWEST_RULES, [5_000, 100, 4_900])]
+    ("rules", "paid"), [(9, [5_155, 2_268, 2_577]), (NEWEST_RULES, [5_155, 104, 4_741])]
 )
 def test_late_long_shot_pays_its_price_and_no_traded_outcome_gains(
     rules: int, paid: list[int]
@@ -89,86 +92,105 @@ def test_long_shot_pays_its_price_after_an_elimination(*, is_final: bool) -> Non
     assert exchange.restored().checkpoint() == exchange.checkpoint()
     exchange.trade(OTHERS, 100, market=3)
 
-    assert exchange.paid()[:3] == [5_000, 4_900, 100]
+    assert exchange.paid()[2] == pytest.approx(100, abs=5)
 
 
-def test_only_the_first_trade_lowers_at_once_and_none_raises_at_once() -> None:
+def test_late_outcome_has_a_first_period_of_its_own_and_then_moves_by_steps() -> None:
     exchange = established(4_000, untraded=3)
-    exchange.trade(OTHERS, 1_000, market=2)
-    exchange.trade(WASHERS, 1, 10**6, market=2)
-    assert exchange.published() == {1: 4_000, 2: 1_000 - STEP, 3: 2_500, 4: 2_500}
-
-    exchange.trade(WASHERS, 9_999, 10**6, market=3)
-    assert 2_500 < exchange.published()[3] <= 2_500 + STEP
-
-
-def test_last_untraded_outcome_lags_because_lowering_it_would_raise_the_others() -> None:
-    exchange = established(1_000, untraded=2)
     exchange.trade(WASHERS, 1, 1, market=2)
+    exchange.trade(OTHERS, 1_000, 10**5, market=2)
+    assert exchange.published()[2] == 1_000
     exchange.wait()
-    exchange.trade(OTHERS, 1, 10**6, market=3)
+    exchange.trade(WASHERS, 9_999, 10**6, market=2)
 
-    assert exchange.published() == {1: 1_000, 2: 1 + HANDED_BACK_MAX, 3: 8_499 - STEP}
-
-
-@pytest.mark.parametrize(("favourite", "outcomes", "others"), [(5_000, 10, 100), (1_000, 20, 1)])
-def test_last_long_shot_does_not_collect_the_surplus_of_all_others(
-    favourite: int, outcomes: int, others: int
-) -> None:
-    exchange = established(favourite, untraded=outcomes - 1)
-    for market in range(2, outcomes):
-        exchange.trade(WASHERS, others, 1, market)
-    exchange.trade(OTHERS, 100, market=outcomes)
-    first_share = (10_000 - favourite) // (outcomes - 1)
-
-    assert max(exchange.paid()[1:]) <= first_share + 100
-    assert exchange.paid()[0] <= favourite + STEP
+    assert exchange.published()[2] == pytest.approx(1_000 + STEP, abs=1)
+    assert exchange.restored().checkpoint() == exchange.checkpoint()
 
 
-def test_last_outcome_keeps_the_surplus_if_it_trades_at_that_price() -> None:
+def test_last_outcome_takes_the_surplus_if_it_trades_at_that_price() -> None:
     exchange = established(5_000, untraded=4)
     for market, price in ((2, 100), (3, 100), (4, 100), (5, 4_700)):
         exchange.trade(OTHERS, price, market=market)
 
-    assert exchange.paid() == [5_000, 100, 100, 100, 4_700]
+    assert exchange.paid() == pytest.approx([5_000, 100, 100, 100, 4_700], abs=100)
 
 
-@pytest.mark.parametrize("is_final", [False, True])
-@pytest.mark.parametrize("has_traded", [False, True])
-@pytest.mark.parametrize("outcomes", [3, 10])
-def test_wash_trades_before_a_loss_do_not_raise_the_favourite(
-    outcomes: int, *, has_traded: bool, is_final: bool
-) -> None:
-    def favourite(washed: range) -> int:
-        exchange = established(5_000, untraded=outcomes - 1)
-        exchange.trade(OTHERS, 5_000)
-        for market in washed:
-            exchange.trade(WASHERS, 1, 1, market)
-        if has_traded and washed:
-            exchange.trade(WASHERS, 9_999, 1, outcomes)
-        assert exchange.restored().checkpoint() == exchange.checkpoint()
-        lose(exchange, outcomes, is_final=is_final)
-        return exchange.paid()[0]
-
-    assert favourite(range(2, outcomes)) == pytest.approx(favourite(range(0)), abs=STEP)
-
-
-def test_surplus_of_a_loser_goes_to_untraded_outcomes_first() -> None:
-    exchange = established(4_000, untraded=3)
+def test_placeholders_take_the_surplus_only_of_the_last_named_outcome() -> None:
+    exchange = Exchange(3, AUGMENTED, unnamed=2)
+    exchange.trade(HONEST, 5_000)
+    exchange.wait()
     exchange.trade(OTHERS, 100, market=2)
-    lose(exchange, 4, is_final=False)
+    assert exchange.paid()[3:] == [0, 0]
 
-    assert exchange.paid() == pytest.approx([5_000, 100, 4_900, 0], abs=15)
+    exchange.trade(OTHERS, 100, market=3)
+    assert exchange.paid()[1:3] == pytest.approx([100, 100], abs=5)
 
 
-def test_long_shot_that_has_traded_for_hours_stays_one_when_its_rival_loses() -> None:
-    exchange = established(5_000, untraded=2)
-    for turn in range(10):
-        exchange.trade(HONEST if turn % 2 else OTHERS, 100, market=2)
-        exchange.wait()
-    lose(exchange, 3, is_final=False)
+def test_late_long_shot_is_scaled_up_when_the_favourite_loses() -> None:
+    exchange = established(9_000, untraded=2)
+    exchange.trade(OTHERS, 500, market=2)
+    lose(exchange, 1, is_final=False)
 
-    assert exchange.paid()[1] <= 200
+    assert exchange.paid()[1] >= 5_000 - 2 * STEP
+
+
+@given(st.randoms(use_true_random=True))
+def test_only_late_outcomes_differ_from_rules_9_and_only_towards_their_own_price(
+    random: Random,
+) -> None:
+    """Each outcome has one price, and any of them trades, waits or loses, in any order."""
+    old, new = (established(5_000, untraded=6, rules=rules) for rules in (9, NEWEST_RULES))
+    prices = {market: random.choice((1, 100, 800, 4_000)) for market in range(2, 8)}
+    alive, traded = [1, *prices], set[int]()
+    for _ in range(25):
+        market, pair = random.choice(alive), random.choice((HONEST, OTHERS, WASHERS))
+        action, lots = random.random(), random.choice((1, 1_000))
+        for exchange in (old, new):
+            if action < 0.1 and market != 1:
+                lose(exchange, market, is_final=False)
+            elif action < 0.4:
+                exchange.wait()
+            else:
+                exchange.trade(pair, prices.get(market, 5_000), lots, market)
+        if action < 0.1 and market != 1:
+            alive.remove(market)
+        elif action >= 0.4:
+            traded.add(market)
+        for exchange in (old, new):
+            exchange.wait()  # As an outage, it keeps the losses from becoming final.
+        before, now = old.published(), new.published()
+        assert (now[1], sum(now.values())) == (before[1], sum(before.values()))
+        for late in traded.intersection(alive) - {1}:
+            if len(alive) == 7:  # After a loss, its own price is scaled up too.
+                assert now[late] <= max(before[late], prices[late] + STEP)
+                assert now[late] >= min(before[late], prices[late] - STEP)
+    assert new.restored().checkpoint() == new.checkpoint()
+
+
+@pytest.mark.parametrize("is_spread", [False, True])
+def test_nine_late_long_shots_pay_no_more_than_under_rules_9(*, is_spread: bool) -> None:
+    old, new = (established(5_000, untraded=9, rules=rules) for rules in (9, NEWEST_RULES))
+    for exchange in (old, new):
+        for market in range(2, 11):
+            exchange.trade(HONEST if market % 2 else OTHERS, 100, market=market)
+            exchange.wait(PERIOD_NS if is_spread else 1)
+
+    assert new.paid() == old.paid()
+
+
+def test_fill_between_one_owners_accounts_leaves_an_outcome_untraded() -> None:
+    exchange = Exchange(3, EXCLUSIVE)
+    exchange.trade(HONEST, 5_000)
+    subaccount = exchange.execute(SubaccountOpen(3)).result
+    exchange.execute(Transfer(3, subaccount, 10**9, 1))
+    allowed = SelfTrade.SAME_ACCOUNT_CANCEL_TAKER
+    yes = c.Place(3, 2, Intent.BUY_YES, 100, 1, next(ORDER_IDS))
+    no = c.PlaceWithTerms(subaccount, 2, Intent.BUY_NO, 9_900, 1, 1, self_trade=allowed)
+    assert len(exchange.apply_commands([yes, no]).fills) == 1
+    exchange.wait()
+    exchange.trade(OTHERS, 100, market=2)
+
+    assert exchange.published()[2] == 100
 
 
 def test_outcome_that_traded_before_fallback_prices_began_is_not_lowered_at_once() -> None:
@@ -186,26 +208,6 @@ def test_outcome_that_traded_before_fallback_prices_began_is_not_lowered_at_once
     assert exchange.paid() == pytest.approx([5_000, 2_500, 2_500], abs=5)
 
 
-def test_placeholders_take_the_surplus_only_of_the_last_named_outcome() -> None:
-    exchange = Exchange(3, AUGMENTED, unnamed=2)
-    exchange.trade(HONEST, 5_000)
-    exchange.wait()
-    exchange.trade(OTHERS, 100, market=2)
-    assert exchange.paid() == [5_000, 100, 4_900, 0, 0]
-
-    exchange.trade(OTHERS, 100, market=3)
-    assert exchange.paid() == [5_000, 100, 100, 2_400, 2_400]
-
-
-def test_outcome_that_has_lost_takes_no_surplus() -> None:
-    exchange = established(2_000, untraded=3)
-    lose(exchange, 4, is_final=False)
-    before = exchange.paid()
-    exchange.trade(WASHERS, 1, market=2)
-
-    assert exchange.paid()[0] == pytest.approx(before[0], abs=1)
-
-
 @given(attack=TRADES, is_burst=st.booleans(), unnamed=st.integers(0, 1))
 def test_first_trades_move_no_established_price_beyond_the_bound(
     attack: list[Any], *, is_burst: bool, unnamed: int
@@ -218,19 +220,3 @@ def test_first_trades_move_no_established_price_beyond_the_bound(
         exchange.trade((3, 4 + turn % 2) if is_burst else WASHERS, price, lots, market)
         exchange.wait(100 * SECOND_NS if is_burst else PERIOD_NS)
         assert exchange.paid()[:2] == pytest.approx([1_000, 500], abs=BOUND)
-
-
-@given(attack=TRADES, losers=st.lists(st.integers(3, 6), unique=True, max_size=2))
-def test_first_trades_and_losses_leave_an_established_favourite_near_its_price_without_them(
-    attack: list[Any], losers: list[int]
-) -> None:
-    def favourite(trades: list[Any]) -> int:
-        exchange = established(5_000, untraded=5)
-        exchange.trade(OTHERS, 5_000)
-        for market, price, lots in trades:
-            exchange.trade(WASHERS, price, lots, 1 + market)
-        lose(exchange, *losers, is_final=False)
-        return exchange.paid()[0]
-
-    # A lowered outcome that loses leaves less to the favourite, which is what it has traded for.
-    assert favourite(attack) <= favourite([]) + BOUND

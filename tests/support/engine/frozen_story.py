@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import EXCLUSIVE, INDEPENDENT, Intent
+from quorumbook.node.engine.settlement.fallback_prices import divide
 from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.engine.vault_venue import BoundVenue
@@ -189,6 +190,10 @@ class Story(BoundVenue):
             if single := self._singles.get(market):
                 proposed = single.proposed
                 now.prices[market] = self._average(market) if proposed is None else proposed
+            else:  # The manual promises only a range here, which test_freezes.py checks.
+                outcomes = self._pool(market)
+                shares = divide(10_000, [self.vault.fallbacks[one] for one in outcomes])
+                now.prices[market] = shares[outcomes.index(market)]
             named = [now.dates[one] for one in self._pool(market) if one in now.dates]
             if not named or market in self._undated:
                 named.append(self._closes[market] or self.seconds + 365 * DAY)

@@ -24,4 +24,6 @@ def test_every_moment_has_the_promised_prices_and_dates(seed: int) -> None:
         for market, price in story.promises.prices.items():
             date = max(vault.pools[vault.pool_of[market]].resolve_by, story.seconds) + 30 * DAY
             assert (paid[market], date) == (price, story.promises.due(market, story.seconds))
+            if market in OUTCOMES:  # As the long shots' shares fall, all prices are scaled up.
+                assert OUTCOMES[market] - 5 <= price <= 1.7 * OUTCOMES[market]
     assert story.restored().checkpoint() == story.checkpoint()
