@@ -177,7 +177,7 @@ def test_two_people_run_a_knockout_tournament_of_16_teams_and_all_payouts_are_ri
     upload(first, heading + cup + match_rows(pairs))
     look(first, "preview", "new: 33", "1 hidden place")
     publish(first)
-    look(first, "markets", "9 events", "16 open")
+    look(first, "markets", "9 events", "16 trading")
     on_cup = {name: 10 + place for place, name in enumerate(TEAMS)}
     markets = team.markets(CUP)
     team.bet({markets[name].number: shares for name, shares in on_cup.items()})
@@ -264,7 +264,7 @@ def _correct_wrong_result(team: Team, title: str) -> None:
     first.sign(WAITS)
     confirm(second, title, "https://example.org/owls", "Holders are paid 20.00 USDC")
     shown = first.call("event", event=team.markets(title)["Owls"].event).json["markets"]
-    assert [(market["state"], market["result"]) for market in shown] == [
+    assert [(market["stage"], market["result"]) for market in shown] == [
         ("proposed", 10_000),
         ("proposed", 0),
     ]
