@@ -53,6 +53,14 @@ def of_kind(*kinds):
     return precondition(lambda life: life.setup.kind in kinds)
 
 
+with_votes = precondition(lambda life: life.world.votes())
+with_results = precondition(
+    lambda life: any(life.walk.seen[number].price is not None for number in life.walk.unpaid)
+)
+is_under_way = precondition(lambda life: life.steps > 4)
+"""Keeps the steps that end an event's life from cutting most walks short."""
+
+
 class Life(RuleBasedStateMachine):
     """Each rule is a step of somebody, fifteen seconds after the last one."""
 
@@ -63,7 +71,7 @@ class Life(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
         self.runner, self.stack, self.walk = asyncio.Runner(), AsyncExitStack(), None
-        self.has_ended = False
+        self.has_ended, self.steps = False, 0
 
     @initialize(
         kind=st.sampled_from(list(NAMES)),
@@ -89,7 +97,7 @@ class Life(RuleBasedStateMachine):
             self.walk.wait(wait)
             await step()
 
-        self.has_ended = True
+        self.has_ended, self.steps = True, self.steps + 1
         try:
             self.runner.run(take())
         except BrokenPromiseError as error:
@@ -154,6 +162,7 @@ class Life(RuleBasedStateMachine):
     def moderate(self, action, place, wins):
         self.run(partial(self.walk.moderate, action, self.market(place), wins))
 
+    @with_votes
     @rule(who=places, place=st.sampled_from([0, -1]))
     def confirm(self, who, place):
         self.act(who, "waits", "confirm", partial(_waiting_action, place=place))
@@ -174,6 +183,7 @@ class Life(RuleBasedStateMachine):
         plan = partial(changes.plan_opening, event=EVENT, only_halted=only_halted)
         self.act(who, second, "open", plan)
 
+    @is_under_way
     @rule(who=places, second=seconds)
     def close(self, who, second):
         self.act(who, second, "close", partial(changes.plan_close, event=EVENT))
@@ -206,6 +216,7 @@ class Life(RuleBasedStateMachine):
         self._eliminate(who, second, [out], [])
 
     @of_kind("cup")
+    @with_results
     @rule(who=places, second=seconds, out=some_places, back=places)
     def take_back(self, who, second, out, back):
         self._eliminate(who, second, out, [back])
@@ -253,21 +264,25 @@ class Life(RuleBasedStateMachine):
         plan = partial(results.plan_winner, event=EVENT, evidence=EVIDENCE, **about)
         self.act(who, second, "winner", plan, ends_match=bool(winners or score), score=score)
 
+    @is_under_way
     @rule(who=places, second=seconds)
     def void(self, who, second):
         plan = partial(results.plan_void, event=EVENT, evidence=EVIDENCE)
         self.act(who, second, "void", plan, ends_match=self.setup.kind in MATCHES)
 
+    @with_results
     @rule(who=places, chosen=some_places)
     def dispute(self, who, chosen):
         about = {"reason": "It is wrong.", "markets": self.names(chosen)}
         self.act(who, "waits", "dispute", partial(results.plan_dispute, event=EVENT, **about))
 
+    @with_results
     @rule(who=places, second=seconds, chosen=some_places)
     def withdraw_result(self, who, second, chosen):
         about = {"reason": "It was another event.", "markets": self.names(chosen)}
         self.act(who, second, "withdraw", partial(results.plan_withdrawal, event=EVENT, **about))
 
+    @with_votes
     @rule(who=places, place=st.sampled_from([0, -1]))
     def end_vote(self, who, place):
         self.run(partial(self.walk.end_vote, _at(self.people, who), place))

@@ -3,7 +3,8 @@
 import tempfile
 from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
 from datetime import UTC, datetime
-from functools import partial
+from functools import cache, partial
+from pathlib import Path
 from typing import NamedTuple
 
 from nacl.signing import SigningKey
@@ -103,26 +104,41 @@ class _Driver(ProtectedVenue):
         return super().open_session(*given)
 
 
+@cache
+def _exchange_without_event(rules, staff_limit):
+    """Return a venue with all people, and their names by the numbers of their keys."""
+    driver = _Driver(2, rules)
+    public = {name: bytes(key.verify_key) for name, key in KEYS.items()}
+    for number, name in enumerate((*TRADERS, "house"), 3):
+        driver.deposit(address_of(number), CASH)
+        driver.report_entry(driver.vault.bind_key(address_of(number), public[name]))
+    for name in STAFF:
+        driver.execute(staff.StaffAppoint(public[name], name.encode()))
+    for names, role in ((OPERATORS, Role.OPERATOR), (RESOLVERS, Role.RESOLVER)):
+        for name in names:
+            driver.execute(basic.KeyGrant(public[name], role))
+    driver.execute(staff.StaffLimitsSet(staff_limit, 0))
+    return driver, {driver.number_of(key): name for name, key in public.items()}
+
+
+@cache
+def _empty_catalogue():
+    with tempfile.TemporaryDirectory() as folder:
+        with closing(Store(open_database(f"{folder}/texts.db"))) as store:
+            store.migrate()
+        return Path(folder, "texts.db").read_bytes()
+
+
 class World:
     """The exchange of a setup. `opened` makes one."""
 
     def __init__(self, setup, stack):
         self.setup, self._stack, self._clients = setup, stack, {}
-        driver = _Driver(2, setup.rules)
-        public = {name: bytes(key.verify_key) for name, key in KEYS.items()}
-        for number, name in enumerate((*TRADERS, "house"), 3):
-            driver.deposit(address_of(number), CASH)
-            driver.report_entry(driver.vault.bind_key(address_of(number), public[name]))
-        for name in STAFF:
-            driver.execute(staff.StaffAppoint(public[name], name.encode()))
-        for names, role in ((OPERATORS, Role.OPERATOR), (RESOLVERS, Role.RESOLVER)):
-            for name in names:
-                driver.execute(basic.KeyGrant(public[name], role))
-        driver.execute(staff.StaffLimitsSet(setup.staff_limit, 0))
-        self._people = {driver.number_of(key): name for name, key in public.items()}
-        self.venue = driver.venue
+        driver, self._people = _exchange_without_event(setup.rules, setup.staff_limit)
+        self.venue = driver.restored().venue
         self.node = SingleNode(venue=self.venue, limits=GatewayLimits(client_percent=1_000))
         self._database = stack.enter_context(tempfile.TemporaryDirectory()) + "/texts.db"
+        Path(self._database).write_bytes(_empty_catalogue())
         self.catalogue = stack.enter_context(closing(texts.CatalogueAccess(self._database)))
 
     async def start(self):
@@ -262,7 +278,6 @@ class World:
         name = (await client.queries.event(event)).name
         arguments = {"event": event, "name": name, "body": body}
         with closing(Store(open_database(self._database))) as store:
-            store.migrate()
             request = await store.write(
                 lambda transaction: add_request(transaction, b"", action, "", arguments)
             )
