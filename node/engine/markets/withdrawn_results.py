@@ -19,7 +19,7 @@ from quorumbook.node.engine.markets.lifecycle import keep_halted
 from quorumbook.node.engine.markets.resolution_record import proposal_of
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.market import Event, Market
-from quorumbook.node.engine.settlement.position_changes import note_new_fallbacks
+from quorumbook.node.engine.settlement.position_changes import note_new_date, note_new_fallbacks
 from quorumbook.node.engine.state.state import State
 
 
@@ -85,3 +85,5 @@ def delete_proposal(state: State, market: Market, by: i64, evidence: bytes, is_h
     state.touch(market.page)
     state.writer.resolution_withdrawn(market, by, evidence)
     note_new_fallbacks(state, market)
+    if market.is_alive and (market.times is None or market.times.closes_at == 0):
+        note_new_date(state, market)  # It may trade for ever again.

@@ -104,13 +104,18 @@ def closing_time(state: State, first: Market) -> i64:
     closes_at: i64 = 0
     closed_at: i64 = 0
     may_trade = False
+    # A result only halts its markets. If it is withdrawn, the vault gets a new date.
+    has_winner = not first.is_parlay and any(
+        market.resolution is not None and market.resolution.price != 0 for market in markets
+    )
     for market in markets:
         own: i64 = 0 if market.times is None else market.times.closes_at
         if first.is_parlay and market.is_alive and own == 0:
             return 0
         closes_at = max(closes_at, own)
         # A placeholder stays when its event closes on time, but it cannot trade without a name.
-        may_trade = may_trade or (market.is_alive and market.is_named)
+        is_decided = has_winner or market.resolution is not None
+        may_trade = may_trade or (market.is_alive and market.is_named and not is_decided)
         if market.terms is not None:
             closed_at = max(closed_at, market.terms.closed_at)
     if closes_at != 0 or may_trade or state.rules_version < since.CLOSED_POOLS_HAVE_DATES:

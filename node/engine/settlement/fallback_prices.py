@@ -10,9 +10,9 @@ three steps: from one edge of the present period's range to the other, and one s
 That holds between results. When an outcome loses, the others' earlier moves are scaled up, too.
 
 An outcome that first trades after that period has only an equal share of what the others have left.
-So it keeps an average of its own, and `corrected` moves the difference among such late outcomes.
-That never changes a start, so results scale as they would without it, and other outcomes' prices
-stay as they are. A late outcome always pays between its share and its own average.
+So it keeps an average of its own, and `corrected` gives the difference to untraded outcomes. That
+never changes a start, so results scale as they would without it, and no traded outcome gains. A
+late outcome never pays more than its share.
 """
 
 from __future__ import annotations
@@ -183,30 +183,22 @@ def own_price(market: Market, own: Fallback, share: i64) -> i64:
 def corrected(
     vault: Vault, outcomes: list[Market], shares: list[int], prices: list[int]
 ) -> list[int]:
-    """Return the prices with late outcomes lowered to their own averages, as far as possible.
+    """Return the prices with late outcomes lowered to their own averages, if any is untraded.
 
     Untraded outcomes take the surplus. Every owner holds those equally, so that changes no other
-    payout. Without any, late outcomes take it up to their own averages. The rest stays, because the
-    vault scales all prices up to 1 USDC: one trade with oneself could raise an established price.
+    payout. Without any, nothing is lowered: the prices must add up to 1 USDC, so a few trades with
+    oneself in the other outcomes could then raise a traded one many times over.
     """
-    excess: list[int] = []
+    given: list[int] = []
     for index in range(len(outcomes)):
         own = vault.fallback_of(outcomes[index])
-        late = own.is_late
-        excess.append(prices[index] - own_price(outcomes[index], own, shares[index]) if late else 0)
-    given = [max(0, one) for one in excess]
-    moved: i64 = sum(given)
-    if moved == 0:
-        return prices
+        lowest = own_price(outcomes[index], own, shares[index]) if own.is_late else prices[index]
+        given.append(max(0, prices[index] - lowest))
     untraded = [1 if vault.fallback_of(market).is_untraded else 0 for market in outcomes]
-    taken = [untraded[index] if outcomes[index].is_named else 0 for index in range(len(outcomes))]
-    if sum(taken) == 0:
-        taken = untraded
-    if sum(taken) == 0:
-        taken = [max(0, -one) for one in excess]
-        room: i64 = sum(taken)
-        moved = min(moved, room)
-    given, taken = divide(moved, given), divide(moved, taken)
+    if sum(given) == 0 or sum(untraded) == 0:
+        return prices
+    named = [untraded[index] if outcomes[index].is_named else 0 for index in range(len(outcomes))]
+    taken = divide(sum(given), named if sum(named) > 0 else untraded)
     # Steps can take the sum above 1 USDC, and settlers refuse a single price above that.
     return [
         min(PRICE_SCALE, prices[index] - given[index] + taken[index])

@@ -28,6 +28,7 @@ from tests.support.commands import lifecycle as life
 from tests.support.commands import parlays as bets
 from tests.support.commands.accounts import SubaccountOpen, Transfer
 from tests.support.commands.rules import RulesSet
+from tests.support.commands.staff import MarketsPropose, ResultsWithdraw
 from tests.support.commands.vault import BatchSign
 from tests.support.engine.venue_driver import SECOND_NS
 
@@ -45,6 +46,19 @@ def date_after_closing(exchange: Exchange, *markets: int) -> int:
 @pytest.mark.parametrize(("rules", "date"), [(9, RESOLVE_WITHIN + 60), (NEWEST_RULES, 10)])
 def test_market_that_closes_before_its_first_batch_has_its_real_date(rules: int, date: int) -> None:
     assert date_after_closing(Exchange(rules=rules), 1) == date
+
+
+def test_halting_result_gives_a_market_without_a_close_its_date_until_it_is_withdrawn() -> None:
+    exchange = Exchange()
+    exchange.trade(HONEST, 5_000)
+    exchange.execute(MarketsPropose(1, (1,)))
+    exchange.published()
+    assert exchange.vault.pools[1].resolve_by <= exchange.venue.stamp_ns // SECOND_NS
+
+    exchange.execute(ResultsWithdraw(1))
+    exchange.published()
+
+    assert exchange.vault.pools[1].resolve_by > RESOLVE_WITHIN
 
 
 def test_placeholders_do_not_delay_an_event_whose_outcomes_have_closed() -> None:
@@ -107,12 +121,15 @@ def test_late_outcome_has_a_first_period_of_its_own_and_then_moves_by_steps() ->
     assert exchange.restored().checkpoint() == exchange.checkpoint()
 
 
-def test_last_outcome_takes_the_surplus_if_it_trades_at_that_price() -> None:
-    exchange = established(5_000, untraded=4)
-    for market, price in ((2, 100), (3, 100), (4, 100), (5, 4_700)):
-        exchange.trade(OTHERS, price, market=market)
+@pytest.mark.parametrize("last", [(4_700, 1_000), (9_999, 10**5)])
+def test_no_traded_outcome_gains_from_the_first_trades_of_all_its_rivals(last) -> None:
+    old, new = (established(5_000, untraded=4, rules=rules) for rules in (9, NEWEST_RULES))
+    for exchange in (old, new):
+        for market in (2, 3, 4):
+            exchange.trade(WASHERS, 1, 1, market)
+        exchange.trade(WASHERS, *last, market=5)
 
-    assert exchange.paid() == pytest.approx([5_000, 100, 100, 100, 4_700], abs=100)
+    assert new.paid() == old.paid()
 
 
 def test_placeholders_take_the_surplus_only_of_the_last_named_outcome() -> None:
@@ -161,8 +178,9 @@ def test_only_late_outcomes_differ_from_rules_9_and_only_towards_their_own_price
         before, now = old.published(), new.published()
         assert (now[1], sum(now.values())) == (before[1], sum(before.values()))
         for late in traded.intersection(alive) - {1}:
+            assert now[late] <= before[late]
             if len(alive) == 7:  # After a loss, its own price is scaled up too.
-                assert now[late] <= max(before[late], prices[late] + STEP)
+                assert now[late] <= prices[late] + STEP or len(traded - {1}) == 6
                 assert now[late] >= min(before[late], prices[late] - STEP)
     assert new.restored().checkpoint() == new.checkpoint()
 
