@@ -325,7 +325,7 @@ class Administration:
         return await self._sender.execute(lambda f: f.event_halt(event, market))
 
     async def reopen_event(self, event: EventId) -> Reply:
-        """Open the halted markets of an event that have no result coming. It needs rules 9."""
+        """Open all halted markets of an event that have no proposed result. It needs rules 9."""
         event = await self._sender.names.event(event)
         return await self._sender.execute(lambda f: f.event_reopen(event))
 

@@ -762,10 +762,10 @@ EVENT_CLARIFY_TEXT_HASH: Final = 24  # bytes 32
 EVENT_CLARIFY_SIZE: Final = 56
 
 EVENT_REOPEN: Final = 100
-"""Opens every halted market of an event whose result is neither proposed nor, since rules 10,
-signed.
+"""Opens every halted market of an event that has no proposed result.
 
-`result` is their number.
+`result` is their number. Since rules 10, it is rejected while a vote for a result waits in the
+event.
 """
 EVENT_REOPEN_EVENT: Final = 16  # i32
 EVENT_REOPEN_SIZE: Final = 24

@@ -1629,8 +1629,8 @@ class CommandEncoders(FrameBuffer):
     def event_reopen(self, event: i64) -> None:
         """Write the command EVENT_REOPEN.
 
-        Opens every halted market of an event whose result is neither proposed nor, since rules 10,
-        signed. `result` is their number.
+        Opens every halted market of an event that has no proposed result. `result` is their number.
+        Since rules 10, it is rejected while a vote for a result waits in the event.
 
         - `event`: number of the event
         """

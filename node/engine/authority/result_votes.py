@@ -174,11 +174,19 @@ def is_of_staff(state: State, key_number: i64) -> bool:
 
 
 def end_votes(state: State, votes: list[Vote], by: i64) -> None:
-    """Delete votes in the name of a key. Since rules 10, staff leave those of operators."""
+    """Delete votes in the name of a key. Since rules 10, staff leave those of operators.
+
+    But these were cast before the news, so no member of staff may complete one. A single stolen
+    key could otherwise open a halted market, or decide a dispute.
+    """
     spares = state.rules_version >= since.SIGNATURES_END_BY_MARKET and is_of_staff(state, by)
-    for vote in votes:
-        if not spares or is_of_staff(state, vote.key):
-            state.protection.votes.drop(vote)
+    stored = state.protection.votes
+    for number in sorted([vote.number for vote in votes]):
+        vote = stored.by_number[number]
+        stored.drop(vote)
+        if spares and not is_of_staff(state, vote.key):
+            vote.is_overtaken = True
+            stored.add(vote)
 
 
 def has_operators_signature(state: State, kind: i64, body: bytes) -> bool:

@@ -14,12 +14,12 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import limits, records, terms
+from quorumbook.node.domain import limits, records, since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.identifiers import NAME_SIZE, PUBLIC_KEY_SIZE
 from quorumbook.node.domain.units import MAX_SUPPLY, NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.accounts import keys
-from quorumbook.node.engine.records.market import Market
+from quorumbook.node.engine.records.market import Market, has_proposed_winner
 from quorumbook.node.engine.records.staff import StaffAct, StaffName
 from quorumbook.node.engine.risk.kill_switch import stops_for_venue
 from quorumbook.node.engine.state.command_result import CommandResult
@@ -134,10 +134,7 @@ def counts_anew(first: Market) -> bool:
 
     It can have traded and closed since then, unless that result, a winner or a void, has closed it.
     """
-    return first.event.is_exclusive and not any(
-        market.resolution is not None and market.resolution.price != 0
-        for market in first.event.markets
-    )
+    return first.event.is_exclusive and not has_proposed_winner(first.event)
 
 
 def begin_result(state: State, first: Market) -> None:
@@ -172,7 +169,10 @@ def admit_payout(state: State, market: Market) -> bool:
             return False
     resolution = market.resolution
     assert resolution is not None
-    for decided in [market] if resolution.price == 0 else market.pool():
+    is_alone = resolution.price == 0
+    if state.rules_version >= since.RESULTS_CAN_BE_WITHDRAWN and has_proposed_winner(market.event):
+        is_alone = False  # This 0 is a part of that result, and would decide it.
+    for decided in [market] if is_alone else market.pool():
         if not decided.is_settled and is_with_operators(state, decided):
             return False
     if not fits_limit(state, [market.first_of_pool()], is_new=False):

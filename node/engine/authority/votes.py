@@ -145,20 +145,10 @@ def topic_of(kind: i64, frame: bytes, offset: i64) -> i64:
 
 
 def forget_reopening(state: State, market: Market, by: i64) -> None:
-    """Delete the votes to open a market that a key has just halted, alone or with its event.
-
-    Staff leave those of operators. But these were cast before the halt's cause, so no member of
-    staff may complete one: a single stolen key could then open the market.
-    """
+    """End the votes to open a market that a key has just halted, alone or with its event."""
     votes = state.protection.votes
-    for topic in (number_in(HALT_TOPICS, market.number), reopening_topic(market.event.number)):
-        end_votes(state, votes.of_topic(topic), by)
-        for number in sorted([vote.number for vote in votes.of_topic(topic)]):
-            vote = votes.by_number[number]
-            if not vote.is_overtaken:
-                votes.drop(vote)  # Adding it again marks its page as changed.
-                vote.is_overtaken = True
-                votes.add(vote)
+    end_votes(state, votes.of_topic(number_in(HALT_TOPICS, market.number)), by)
+    end_votes(state, votes.of_topic(reopening_topic(market.event.number)), by)
 
 
 def seconders(state: State, key: Key, kind: i64, body: bytes) -> list[Key]:

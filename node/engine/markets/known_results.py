@@ -11,15 +11,8 @@ from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.event_steps import parts_of
 from quorumbook.node.engine.authority import result_votes
 from quorumbook.node.engine.records.fields import i32_at
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, Market, has_proposed_winner
 from quorumbook.node.engine.state.state import State
-
-
-def has_proposed_winner(event: Event) -> bool:
-    """Return whether an outcome of an exclusive event is proposed to get more than 0."""
-    return event.is_exclusive and any(
-        market.resolution is not None and market.resolution.price != 0 for market in event.markets
-    )
 
 
 def revealed_by(state: State, kind: int, body: bytes) -> dict[int, Market]:
@@ -58,27 +51,19 @@ def halted_by(state: State, frame: bytes, offset: int) -> list[Market]:
     return result_votes.markets_among(state, event, [number])
 
 
-def known_in(state: State, event: Event) -> dict[int, Market]:
-    """Return the markets that a signature or a proposed winner keeps from opening, by number.
-
-    A market with a proposal of its own is kept from that under all rules, and may be missing.
-    """
-    found: dict[int, Market] = {}
-    if state.rules_version < since.SIGNED_RESULTS_HALT:
-        return found
-    if has_proposed_winner(event):
-        return {market.number: market for market in event.markets}
-    for vote in result_votes.signatures_in(state, event):
-        for kind, body in parts_of(vote.kind, vote.body):
-            if vote.kind != layout.EVENT_STEP or i32_at(body, 0) == event.number:
-                found.update(revealed_by(state, kind, body))
-        if len(found) >= len(event.markets) - event.settled:
-            break  # Each further halt of the whole event would cost as much again.
-    return found
-
-
 def is_known(state: State, market: Market) -> bool:
-    """Return whether a signature or a proposed winner keeps a market from opening."""
+    """Return whether a signature or a proposed winner keeps a market from opening.
+
+    A proposal of its own does that under all rules.
+    """
+    if state.rules_version < since.SIGNED_RESULTS_HALT:
+        return False
     if market.state != terms.HALTED and market.is_named:
         return False
-    return market.number in known_in(state, market.event)
+    event = market.event
+    for vote in result_votes.signatures_in(state, event):
+        for kind, body in parts_of(vote.kind, vote.body):
+            is_here = vote.kind != layout.EVENT_STEP or i32_at(body, 0) == event.number
+            if is_here and market.number in revealed_by(state, kind, body):
+                return True
+    return has_proposed_winner(event)

@@ -8,12 +8,13 @@ from mypy_extensions import i64
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.engine.authority.result_votes import signatures_in
 from quorumbook.node.engine.markets import trading_hours
 from quorumbook.node.engine.markets.auction import can_be_called, end_auction, wait_to_open
-from quorumbook.node.engine.markets.known_results import is_known, known_in
+from quorumbook.node.engine.markets.known_results import is_known
 from quorumbook.node.engine.markets.lifecycle import set_market_state
 from quorumbook.node.engine.records.fields import i32_at
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, Market, has_proposed_winner
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 
@@ -75,13 +76,10 @@ def can_reopen(state: State, market: Market) -> bool:
 
 
 def reopened_markets(state: State, event: Event) -> list[Market]:
-    """Return the markets of an event that `can_reopen`."""
-    known = known_in(state, event)
-    return [
-        market
-        for market in event.markets
-        if is_halted_in_time(state, market) and market.number not in known
-    ]
+    """Return the markets that an EVENT_REOPEN opens, if no signature waits in their event."""
+    if state.rules_version >= since.SIGNED_RESULTS_HALT and has_proposed_winner(event):
+        return []
+    return [market for market in event.markets if is_halted_in_time(state, market)]
 
 
 def is_halted_in_time(state: State, market: Market) -> bool:
@@ -96,6 +94,9 @@ def check_reopening(state: State, frame: bytes, offset: i64) -> Code:
     event = state.event(number)
     if event is None:
         return state.no_event(number, Code.EVENT_SETTLED)
+    # Such a vote would reach further than its review if the signature ended before it.
+    if state.rules_version >= since.SIGNED_RESULTS_HALT and len(signatures_in(state, event)) > 0:
+        return Code.RESOLUTION_PENDING
     halted = reopened_markets(state, event)
     if len(halted) == 0:
         return Code.MARKET_STATE_INVALID

@@ -23,7 +23,6 @@ from quorumbook.node.domain.records import MOST_ATTESTATIONS
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.authority import result_votes, staff_limits
 from quorumbook.node.engine.markets import market_terms, resolution_record
-from quorumbook.node.engine.markets.known_results import has_proposed_winner
 from quorumbook.node.engine.markets.lifecycle import (
     check_pending,
     check_settlement,
@@ -34,7 +33,7 @@ from quorumbook.node.engine.markets.lifecycle import (
     stop_for_result,
 )
 from quorumbook.node.engine.markets.outcomes import check_winner, is_contested, settle_event
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, Market, has_proposed_winner
 from quorumbook.node.engine.records.session import Key
 from quorumbook.node.engine.records.timer import FINALITY
 from quorumbook.node.engine.risk.kill_switch import stops_for_venue

@@ -18,12 +18,11 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 from quorumbook.node.engine.authority import staff_limits
 from quorumbook.node.engine.authority.result_votes import proposed_prices, unsettled_markets
 from quorumbook.node.engine.markets import resolution_record, trading_hours
-from quorumbook.node.engine.markets.known_results import has_proposed_winner
 from quorumbook.node.engine.markets.lifecycle import close_now, stop_for_result
 from quorumbook.node.engine.markets.market_terms import challenge_seconds
 from quorumbook.node.engine.markets.resolution_record import proposal_of
 from quorumbook.node.engine.records.fields import i32_at
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, Market, has_proposed_winner
 from quorumbook.node.engine.state.command_result import CommandResult
 from quorumbook.node.engine.state.state import State
 

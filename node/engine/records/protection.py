@@ -27,7 +27,7 @@ class Vote(Record):
         self.body: bytes = body
         self.topic: i64 = topic
         self.expiry_ns: i64 = expiry_ns
-        # Whether staff have halted what it would open, so that only operators complete it.
+        # Whether staff have halted or disputed its market since, so only operators complete it.
         self.is_overtaken: bool = False
 
     @property

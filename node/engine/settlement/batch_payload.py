@@ -14,7 +14,7 @@ from mypy_extensions import i16, i32, i64
 
 from quorumbook.node.domain import since
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
-from quorumbook.node.engine.records.market import Event, Market
+from quorumbook.node.engine.records.market import Event, Market, has_proposed_winner
 from quorumbook.node.engine.records.vault_account import PAID, PositionChange, VaultAccount
 from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
@@ -105,9 +105,7 @@ def closing_time(state: State, first: Market) -> i64:
     closed_at: i64 = 0
     may_trade = False
     # A result only halts its markets. If it is withdrawn, the vault gets a new date.
-    has_winner = not first.is_parlay and any(
-        market.resolution is not None and market.resolution.price != 0 for market in markets
-    )
+    has_winner = not first.is_parlay and has_proposed_winner(first.event)
     for market in markets:
         own: i64 = 0 if market.times is None else market.times.closes_at
         if first.is_parlay and market.is_alive and own == 0:

@@ -57,7 +57,8 @@ def test_signature_halts_and_no_command_or_timer_opens_the_market(venue):
     for opening in (c.MarketOpen(monday), life.AuctionCall(monday)):
         assert venue.agree(opening) == Code.MARKET_STATE_INVALID
     assert venue.agree(life.MarketTimes(monday, soon)) == Code.OK
-    assert venue.together(s.EventReopen(event)) == Code.OK
+    assert venue.together(s.EventReopen(event)) == Code.RESOLUTION_PENDING
+    assert venue.together(c.MarketOpen(tuesday)) == Code.OK
     venue.run_until(soon + SECOND_NS)
 
     assert states(venue, (monday, tuesday)) == [HALTED, OPEN]
@@ -151,7 +152,9 @@ def test_closed_market_stays_with_the_operators_who_have_withdrawn_its_result(ve
 
 
 def test_late_team_cannot_be_added_or_opened_beside_a_signed_result(venue):
-    event = venue.execute(life.EventCreateOnce(exclusive=EventKind.AUGMENTED, key=7), venue.sam).result
+    event = venue.execute(
+        life.EventCreateOnce(exclusive=EventKind.AUGMENTED, key=7), venue.sam
+    ).result
     names = (b"owls", b"bears", b"foxes", b"late", b"")
     markets = [
         venue.execute(life.MarketCreateOnce(event, name=name, key=key), venue.sam).result
@@ -218,13 +221,24 @@ def test_disputed_winner_keeps_the_outcome_that_it_replaced_from_being_paid(venu
     assert states(venue, markets) == [HALTED] * 3
 
 
+def test_halt_of_a_wrong_winner_keeps_the_right_one_from_losing(venue):
+    event, markets = venue.list_event(3)
+    for place in (0, 1):
+        assert venue.together(winner(event, markets, place)) == Code.OK
+
+    venue.execute(c.MarketHalt(markets[1]))
+    venue.pass_window()
+
+    assert states(venue, markets) == [HALTED] * 3
+
+
 def test_staff_end_no_vote_of_an_operator(venue):
     event, (monday, tuesday) = venue.list_event(2, EventKind.INDEPENDENT)
     assert venue.together(c.MarketClose(monday)) == Code.OK
     assert venue.together(yes(event, monday)) == Code.OK
     venue.execute(c.MarketHalt(tuesday), venue.sam)
     result, opening = yes(event, monday), s.EventReopen(event)
-    assert [venue.code_of(command) for command in (result, opening)] == [WAITS] * 2
+    assert [venue.code_of(command) for command in (opening, result)] == [WAITS] * 2
 
     venue.execute(life.Dispute(monday), venue.sam)
     venue.execute(s.EventHalt(event), venue.sam)
@@ -232,6 +246,7 @@ def test_staff_end_no_vote_of_an_operator(venue):
     assert end(venue, result, venue.sam) == Code.LEFT_TO_OPERATORS
 
     assert waiting(venue) == {result.body(), opening.body()}
+    assert venue.code_of(result, venue.sid) == WAITS
 
 
 def test_only_a_result_or_a_note_that_one_could_confirm_can_be_refused(venue):

@@ -65,10 +65,10 @@ def _require_unknown(situation: Situation, opened: Iterable[int]) -> None:
             "markets theirs, or withdraw it first"
         )
     signed = {number for command in situation.signed for number in situation.prices_in(command)}
-    if not situation.has_steps and (waiting := signed & {*opened}):
+    if waiting := signed & {*opened}:
         raise RefusedError(
-            f"a result for {situation.names(waiting)} waits for a second person, and that market "
-            "would open too: confirm or withdraw the result first"
+            f"a result for {situation.names(waiting)} waits for a second person: confirm or "
+            "withdraw it first. `quorumbook market open` opens another market meanwhile"
         )
 
 
@@ -104,18 +104,26 @@ def line_price(line: Line, score: tuple[int, int]) -> int:
     return PRICE_SCALE * wins
 
 
-def fits_score(main: Question, prices: Mapping[int, int], score: tuple[int, int]) -> bool:
+def fits_score(situation: Situation, prices: Mapping[int, int], score: tuple[int, int]) -> bool:
     """Return whether those of some prices that are about a match's winner fit a score."""
-    home, away = score
-    by_outcome = {"home": home > away, "draw": home == away, "away": home < away}
-    for number in main.markets.keys() & prices.keys():
+    main, (home, away) = situation.match[0], score
+    given = {number: prices[number] for number in main.markets.keys() & prices.keys()}
+    void_price = PRICE_SCALE // max(2, len(main.markets))
+    if any(0 < price < PRICE_SCALE and abs(price - void_price) > 1 for price in given.values()):
+        return True  # A moderator has cancelled it at its last prices, which tell of no score.
+    by_outcome = {
+        "both": home > away,
+        "home": home > away,
+        "draw": home == away,
+        "away": home < away,
+    }
+    for number, price in given.items():
         outcome = main.outcome_in(number)
         if outcome == "both" and home == away:
             # Where a draw is no result, penalties have decided.
-            allowed = {PRICE_SCALE // 2} if main.pays_half_in_draw else {0, PRICE_SCALE}
-            if prices[number] not in allowed:
+            if price not in ({void_price} if situation.pays_half_in_draw else {0, PRICE_SCALE}):
                 return False
-        elif outcome and prices[number] != PRICE_SCALE * by_outcome.get(outcome, home > away):
+        elif outcome in by_outcome and price != PRICE_SCALE * by_outcome[outcome]:
             return False
     return True
 
@@ -148,30 +156,32 @@ async def _require_one_score(
     if not new or (is_void and not about - new.keys() - situation.final.keys()):
         return
     given, signed = await standing_results(office, situation, action, prices)
-    if not _has_score(main, by_score, new):
+    if not _has_score(situation, by_score, new):
         raise RefusedError(f"no score gives these results to {situation.names(new)}")
-    if not _has_score(main, by_score, situation.final | new):
+    if not _has_score(situation, by_score, situation.final | new):
         paid = situation.names(about & situation.final.keys())
         raise RefusedError(f"that contradicts the final result of {paid}. {_ALONE}")
-    if not _has_score(main, by_score, given | new):
+    if not _has_score(situation, by_score, given | new):
         others = about & given.keys() - situation.final.keys()
         raise ContradictionError(
             f"that contradicts the proposed result of {situation.names(others)}. Give the winner "
             "together with the score (--score), which corrects the lines too",
             others,
         )
-    if not _has_score(main, by_score, given | signed | new):
+    if not _has_score(situation, by_score, given | signed | new):
         raise RefusedError(
             f"that contradicts what you have signed for {situation.names(about & signed.keys())}. "
             "Give the winner together with the score (--score), or withdraw that signature"
         )
 
 
-def _has_score(main: Question, by_score: Mapping[int, Line], prices: Mapping[int, int]) -> bool:
+def _has_score(
+    situation: Situation, by_score: Mapping[int, Line], prices: Mapping[int, int]
+) -> bool:
     """Return whether one score gives all these prices. A line at 0.50 fits any, as in a forfeit."""
     decided = {key: line for key, line in by_score.items() if prices.get(key) in {0, PRICE_SCALE}}
     return not decided or any(
-        fits_score(main, prices, score)
+        fits_score(situation, prices, score)
         and all(line_price(line, score) == prices[key] for key, line in decided.items())
         for score in _telling_scores(decided.values())
     )
@@ -229,6 +239,5 @@ async def _require_same_times(office: Office, question: Question) -> None:
 
 def reopened(situation: Situation, question: Question) -> list[int]:
     """Return the markets that an EVENT_REOPEN opens."""
-    barred = situation.known if situation.has_steps else situation.pending
     halted = [market for market in question.alive if market.state == MarketState.HALTED]
-    return [market.number for market in halted if market.number not in barred]
+    return [market.number for market in halted if market.number not in situation.known]

@@ -25,7 +25,6 @@ from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.parsing.titles import is_called, log_name, name_key
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.series import is_period
-from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain.terms import MarketState
 
 NOT_CONFIRMED: Final = "NOT CONFIRMED BY THE LOG"
@@ -95,13 +94,9 @@ class Question:
         found = MATCH_MARKET.fullmatch(self.markets[market].name)
         return found["outcome"] if found else ""
 
-    @property
-    def pays_half_in_draw(self) -> bool:
-        """Whether its rules say that a draw pays 0.50 to both sides of a match."""
-        texts = [self.text("market", number, "rules") for number in self.markets]
-        return any(
-            HALF_IN_DRAW in text for text in (*texts, self.text("event", self.number, "rules"))
-        )
+    def rules_of(self, market: int) -> str:
+        """Return the rules that traders read, which are not checked."""
+        return self.text("market", market, "rules") or self.text("event", self.number, "rules")
 
     def line_in(self, market: int) -> Line | None:
         """Return the spread, total or map that a market is about."""
@@ -120,12 +115,14 @@ class Question:
 
         No title of the catalogue counts, because a thief could give it to the other side.
         """
+        if text.startswith("#") and text[1:].isdecimal():
+            return [Side(number, is_yes=True) for number in self.markets if text == f"#{number}"]
         found = []
         for number, market in self.markets.items():
             sides = [name_key(side) for side in self.sides_of(number)]
             if name_key(text) in sides:
                 found.append(Side(number, name_key(text) == sides[0]))
-            elif text.removeprefix("#") == str(number) or (
+            elif text == str(number) or (
                 market.name and is_called(text, market.name, self.title_of(number))
             ):
                 found.append(Side(number, is_yes=True))

@@ -82,7 +82,8 @@ class _Draft:
     ) -> None:
         """Give some markets a price, and take back the elimination of those that are `back`."""
         prices = dict.fromkeys(markets, price)
-        missing = self._missing(prices)
+        # Lines that are answered again beside a corrected winner show that they were thought of.
+        missing = list(prices) if self._corrects_winner() else self._missing(prices)
         if len(missing) > _LISTED_MAX or len(back) > _WITHDRAWN_MAX:
             raise RefusedError(
                 f"one action gives up to {_LISTED_MAX} markets a result, and takes back up to "
@@ -113,6 +114,11 @@ class _Draft:
         action = situation.action(parts, await self._precautions(), evidence=self._evidence)
         await require_consistent(self._office, situation, action)
         return action
+
+    def _corrects_winner(self) -> bool:
+        main, pending = self._situation.main, self._situation.pending
+        given = main.markets.keys() & pending.keys() & self._changed.keys() if main else set()
+        return any(self._changed[number] != pending[number].price for number in given)
 
     def _covers(self, question: Question) -> bool:
         return all(market.number in self.prices for market in question.unsettled)
@@ -164,7 +170,7 @@ async def plan_winner(
         raise RefusedError(f"event {event} has no open lines")
     of_lines = [word for word in words if lines and (not main or lines.sides_called(word))]
     if main and (words := [word for word in words if word not in of_lines]):
-        is_draw = main.pays_half_in_draw and " ".join(words).casefold() == "draw"
+        is_draw = situation.pays_half_in_draw and " ".join(words).casefold() == "draw"
         draft.give_all(main, None if is_draw else winners_in(main, words))
     if lines:
         prices = _line_prices(lines, of_lines, score, line_answers or {})
@@ -379,7 +385,7 @@ async def _require_fitting_score(
     """Refuse a score that gives another winner than is named or stands, as in the wrong order."""
     main = situation.main
     given, signed = await standing_results(office, situation, Action(()), prices)
-    if main is None or fits_score(main, given | signed | dict(prices), score):
+    if main is None or fits_score(situation, given | signed | dict(prices), score):
         return
     home, away = main.teams or ("the home team", "the away team")
     if score[0] != score[1]:

@@ -182,7 +182,7 @@ class Reviewer:
         found.differences += question.differences(about)
         if "rules_hash" in fields and market:
             entry = question.entries.get(("market", market), {})
-            text = waiting_rules(entry, fields["rules_hash"]) or _published_rules(question, market)
+            text = waiting_rules(entry, fields["rules_hash"]) or question.rules_of(market)
             _add_rules(found, "rules", market, text, fields["rules_hash"])
             return
         # Only in an exclusive event does the winner's result imply the others.
@@ -200,7 +200,7 @@ class Reviewer:
         confirmed = []
         for terms in all_terms:
             label = "rules" if are_alike else f"rules of {question.name(terms.market)}"
-            text = _published_rules(question, terms.market)
+            text = question.rules_of(terms.market)
             _add_rules(found, label, terms.market, text, terms.rules_hash)
             confirmed += [text] * (rules_hash(text) == terms.rules_hash)
         # Traders read these beside a market's own rules, but only those have a hash in the log.
@@ -405,12 +405,6 @@ def _add_evidence(found: Review, question: Question, digest: bytes, own: str) ->
             "evidence: only its hash is known here. Ask for the text, and run the same command as "
             "the other person"
         )
-
-
-def _published_rules(question: Question, market: int) -> str:
-    """Return the rules that traders read."""
-    own = question.text("market", market, "rules")
-    return own or question.text("event", question.number, "rules")
 
 
 def _add_rules(found: Review, label: str, market: int, text: str, digest: bytes) -> None:

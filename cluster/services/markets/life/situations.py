@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.life_records import ResolutionRecord
 from quorumbook.client.record_types.records import MarketRecord
@@ -12,6 +13,7 @@ from quorumbook.cluster.runtime.venue.results import proposed_price
 from quorumbook.cluster.services.markets.life.actions import Action, Command, about_market
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.questions import Question, read_match, steps_cover
+from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.event_steps import MOST_PARTS, PARTS_SIZE, packed
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
@@ -29,6 +31,8 @@ class Situation:
     """The commands that have a vote, each with the keys that have voted."""
     has_steps: bool
     """Whether rules 10 apply. The engine then takes a step as one vote, and guards it."""
+    pays_half_in_draw: bool
+    """Whether rules with the log's hash say that a draw pays 0.50 to both sides of a match."""
 
     @property
     def main(self) -> Question | None:
@@ -137,7 +141,19 @@ async def read_situation(office: Office, event: int) -> Situation:
         command = Command.voted(vote)
         if any(part.is_about(member) for part in command.parts for member in match):
             signed[command] = signed.get(command, frozenset()) | {vote.key}
-    return Situation(match, await pending_results(office, stopped), signed, has_steps)
+    pending, pays_half = await together(
+        pending_results(office, stopped), _pays_half_in_draw(office, match[0])
+    )
+    return Situation(match, pending, signed, has_steps, pays_half)
+
+
+async def _pays_half_in_draw(office: Office, question: Question) -> bool:
+    for number in question.markets:
+        text = question.rules_of(number)
+        if question.outcome_in(number) == "both" and HALF_IN_DRAW in text:
+            terms = await office.queries.market_terms(number)
+            return terms is not None and terms.rules_hash == rules_hash(text)
+    return False
 
 
 async def read_for_step(office: Office, event: int) -> tuple[Situation, list[Question]]:

@@ -175,7 +175,7 @@ def _office(job: Job) -> Office:
 
 async def _plan_result(job: Job, question: Question, asked: QuestionResult) -> Action:
     office, event, evidence = _office(job), question.event.number, asked.evidence.strip() or None
-    if len(question.markets) < question.event.markets:
+    if len(question.markets) == 1 and not question.event.exclusive:
         price = PRICE_SCALE if asked.winner else 0
         plan = partial(plan_markets, office, event, _names(question.markets), price, evidence)
     else:
@@ -196,8 +196,7 @@ async def _plan_result(job: Job, question: Question, asked: QuestionResult) -> A
 async def _close(job: Job, question: Question) -> None:
     if not question.trading:
         return
-    is_part = len(question.markets) < question.event.markets
-    markets = _names(question.trading) if is_part else []
+    markets = _names(question.trading)
     with _retrying_transient_rejections():  # Its timer may be first.
         await sign(_office(job), await plan_close(_office(job), question.event.number, markets))
 

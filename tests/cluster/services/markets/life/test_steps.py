@@ -17,6 +17,7 @@ from quorumbook.cluster.services.markets.life.office import RefusedError
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.signing import RejectedStepError, sign
 from quorumbook.cluster.services.markets.life.waiting import waiting
+from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import MarketState
 from tests.cluster.services.markets.life.world import (
@@ -118,14 +119,13 @@ async def test_reopening_after_a_note_leaves_a_signed_game_halted(world):
     await take(world, "sam", results.plan_markets, ["Monday"], ONE, WHY)
     await together(world, changes.plan_note, "Extra time counts.", "Tuesday")
 
-    if world.setup.rules == 9:
-        with pytest.raises(RefusedError, match="waits for a second person"):
-            await take(world, "sam", changes.plan_opening)
-    else:
-        await together(world, changes.plan_opening)
+    with pytest.raises(RefusedError, match="waits for a second person"):
+        await take(world, "sam", changes.plan_opening)
+    await confirm(world, "sue")
+    await together(world, changes.plan_opening)
 
-    tuesday = HALTED if world.setup.rules == 9 else OPEN
-    assert states(world) == [HALTED, tuesday, MarketState.CREATED]
+    assert states(world)[1:] == [OPEN, MarketState.CREATED]
+    assert await world.trade(2, 5_000) == 0
 
 
 @in_world("duel")
@@ -185,6 +185,37 @@ async def test_corrected_winner_needs_new_answers_for_lines_that_follow_no_score
 
     assert prices(world)[:2] == [0, ONE]
     assert world.markets()[4].disputed
+
+
+@in_world("duel")
+async def test_line_that_is_answered_the_same_again_lets_a_winner_be_corrected(world):
+    for winner in ("Owls", "Foxes"):
+        await take(world, "olga", results.plan_winner, [winner, "Three goals"], WHY)
+
+    assert prices(world) == [0, ONE, None, ONE]
+
+
+@in_world("match")
+async def test_lines_get_their_result_after_a_winner_was_cancelled_at_its_last_price(world):
+    await world.trade(2, 6_000)
+    await take(world, "olga", changes.plan_close, ["#2"])
+    await take(world, "olga", results.plan_last_prices, [2], "Cancelled.")
+
+    request = await world.moderate("resolve", LINES, winner=0, market=4)
+
+    assert (request.state, prices(world)) == ("done", [6_000, None, 0])
+
+
+@in_world("match")
+async def test_thief_who_writes_the_catalogue_cannot_make_penalties_a_draw(world):
+    with world.catalogue.writing() as transaction:
+        transaction.execute("UPDATE web_catalogue SET rules = ?", (HALF_IN_DRAW,))
+
+    with pytest.raises(RefusedError, match="names no market"):
+        await take(world, "olga", results.plan_winner, ["draw"], WHY, (1, 1))
+    await take(world, "olga", results.plan_winner, ["Foxes"], WHY, (1, 1))
+
+    assert prices(world)[0] == 0
 
 
 @in_world("match")
