@@ -24,6 +24,7 @@ _TOO_LARGE: Final = (
 _KNOWN: Final = ("already known", "already imported", "alreadyknown", "already exists")
 _NONCE_USED: Final = ("nonce too low", "nonce is too low", "oldnonce")
 _TOO_CHEAP: Final = ("underpriced", "less than block base fee", "feetoolow", "fee too low")
+_NO_ROOM: Final = ("deadline", "pool is full", "queue is full")
 
 
 class TooLargeError(BadNodeError):
@@ -91,6 +92,11 @@ def is_too_cheap(answer: Answer) -> bool:
 def is_outbid_by_pending(answer: Answer) -> bool:
     """Return whether an error says that a pending transaction has this nonce, and its tip."""
     return is_too_cheap(answer) and _mentions(answer, ("replacement",))
+
+
+def is_crowded_out(answer: Answer) -> bool:
+    """Return whether an error says that other transactions were in the way."""
+    return _mentions(answer, _NO_ROOM) or is_outbid_by_pending(answer)
 
 
 def _mentions(answer: Answer, phrases: tuple[str, ...]) -> bool:

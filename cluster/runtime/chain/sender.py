@@ -5,6 +5,7 @@ leaves no gap. A transaction never moves to another nonce here, because then it 
 
 A node's answer is no promise: Arbitrum's sequencer drops queued transactions without an error. So
 a transaction is sent again for as long as a caller waits for its receipt, with a rising tip.
+The tip stays while nodes refuse it at once, because no tip ends an outage.
 """
 
 import time
@@ -29,6 +30,7 @@ from quorumbook.cluster.runtime.chain.sending.gas_offers import (
     spare_for_gas,
 )
 from quorumbook.cluster.runtime.chain.sending.gas_price import (
+    URGENT_TIPS,
     USUAL_TIPS,
     GasPrice,
     Tips,
@@ -86,6 +88,10 @@ _REMEMBERED_S: Final = 120.0
 """For so long, an earlier tip says how busy the chain is."""
 _OVERTAKEN_S: Final = 60.0
 """A nonce that is used for so long without our receipt was used by another transaction."""
+_URGENT_OVERTAKEN_S: Final = 10.0
+"""The guardian's call is then made again. The vault refuses one that has had its effect."""
+_LATE_S: Final = 5.0
+"""An error that takes so long may come from a node that has waited for room in a block."""
 _TIPS_IN_FEE_MAX: Final = 100
 """An operator who raises the limit on fees raises that on tips, too."""
 
@@ -100,12 +106,18 @@ class UnknownOutcomeError(NodeError):
 
 class _InFlight(NamedTuple):
     attempt: Attempt
-    hashes: tuple[str, ...]
-    """Of the last transactions with one nonce. Any of them may be the one that a block takes."""
+    tips: dict[str, int]
+    """By hash, of the last transactions with one nonce. A block may take any of them."""
     offered_at: float
     """When its tip was first offered."""
     may_wait: bool = True
     """False if a node has called it too cheap. One provider can say that of each offer."""
+    is_refused: bool = False
+    """Whether its last copy was turned away for a reason that a higher tip does not change."""
+
+    @property
+    def hashes(self) -> list[str]:
+        return list(self.tips)
 
 
 class Sender:
@@ -137,7 +149,7 @@ class Sender:
         self._terms = Terms(self.address, 0, 0, 0, 0, len)
         self._next_nonce, self._advanced_at = 0, 0.0
         self._last_tip = 0
-        """Of the last transaction that a node has not called too cheap."""
+        """Of the last transaction that a block has taken, or that has waited for one."""
         self._signed_at, self._resend_s = 0.0, RESEND_S
 
     @property
@@ -179,7 +191,8 @@ class Sender:
             if one.may_wait and now < self._signed_at + _REMEMBERED_S
         }
         waited = {n for n in earlier if now >= self._in_flight[n].offered_at + RESEND_S}
-        attempts = outbidding(usual, earlier, waited, self._terms)
+        bidding = set[int]() if self._is_refused(self._next_nonce) else waited
+        attempts = outbidding(usual, earlier, bidding, self._terms)
         sent = yield from self._send_together(attempts)
         for attempt in attempts:
             if attempt.nonce not in sent:
@@ -258,12 +271,13 @@ class Sender:
         """
         found: list[Receipt] = []
         end, pause = time.monotonic() + seconds, _FIRST_PAUSE_S
+        patience = _URGENT_OVERTAKEN_S if self._tips == URGENT_TIPS else _OVERTAKEN_S
         while self._in_flight:
             found += yield from self._new_receipts({one.nonce for one in found})
             missing, now = set(nonces) - {one.nonce for one in found}, time.monotonic()
             if not missing or now >= end:
                 break
-            if max(missing) < self._next_nonce and now >= self._advanced_at + _OVERTAKEN_S:
+            if self.is_used(max(missing)) and now >= self._advanced_at + patience:
                 break
             yield from self._resend(nonces)
             yield Pause(pause)
@@ -272,6 +286,10 @@ class Sender:
             del self._in_flight[one.nonce]
             self.used_nonces = max(self.used_nonces, one.nonce + 1)
         return found
+
+    def is_used(self, nonce: int) -> bool:
+        """Return whether a block had a transaction with this nonce at the last look."""
+        return nonce < self._next_nonce
 
     def succeeded(self, transaction: str) -> Steps[bool | None]:
         """Return whether a transaction, or a copy with a higher fee, has succeeded.
@@ -283,9 +301,11 @@ class Sender:
             for nonce, one in self._in_flight.items()
             if transaction in one.hashes
         }
-        names = next(iter(own.values()), (transaction,))
-        for answer in (yield [("eth_getTransactionReceipt", [name]) for name in names]):
+        names = next(iter(own.values()), [transaction])
+        answers = yield [("eth_getTransactionReceipt", [name]) for name in names]
+        for name, answer in zip(names, answers, strict=True):
             if receipt := result_of(answer):
+                self._note_paid(name)
                 return int(receipt["status"], 16) == 1
         yield from self._resend(list(own))
         return None
@@ -294,7 +314,7 @@ class Sender:
         """Send the transactions again that no block has, if it is time for that.
 
         They go one by one, because the sequencer drops a nonce that overtakes the one before it.
-        Errors are ignored: an earlier copy may still be executed, so only a receipt decides.
+        No error is raised: an earlier copy may still be executed, so only a receipt decides.
         """
         if not nonces or time.monotonic() < self._signed_at + self._resend_s:
             return
@@ -311,6 +331,7 @@ class Sender:
         bids = first <= self._next_nonce
         if not bids:
             self._next_nonce, self._advanced_at = first, time.monotonic()
+        bids = bids and not self._is_refused(self._next_nonce)
         # A call that would now revert is not sent: somebody else may have made it meanwhile.
         with suppress(NodeError, RefusedError):
             for nonce in sorted(one for one in self._in_flight.keys() & nonces if one >= first):
@@ -318,7 +339,39 @@ class Sender:
                 with suppress(NodeError):
                     ((gas, least_gas),) = yield from gas_limits(self.address, [last.transaction])
                     now = last._replace(gas=gas, least_gas=least_gas)
-                yield [self._sign(repriced(last, now, self._terms, base_fee, bids=bids))[1]]
+                attempt = repriced(last, now, self._terms, base_fee, bids=bids)
+                yield from self._noting(nonce, _ask_once(self._sign(attempt)[1]))
+
+    def _is_refused(self, first: int) -> bool:
+        """Return whether the first waiting nonce was turned away. Later ones only wait for it."""
+        return first in self._in_flight and self._in_flight[first].is_refused
+
+    def _noting(self, nonce: int, sending: Steps[Answer]) -> Steps[Answer]:
+        """Send the transaction that was just signed, and note what comes of it."""
+        try:
+            answer = yield from sending
+        except NodeError as error:
+            self._note_answer(nonce, {"error": {"message": str(error)}})
+            raise
+        self._note_answer(nonce, answer)
+        return answer
+
+    def _note_answer(self, nonce: int, answer: Answer) -> None:
+        """Note whether a transaction may have waited for room. Only then can a higher tip help."""
+        is_late = time.monotonic() >= self._signed_at + _LATE_S
+        if node_errors.is_accepted(answer) or node_errors.is_crowded_out(answer):
+            has_waited = True
+        else:
+            has_waited = is_late and not node_errors.is_nonce_used(answer)
+        if flight := self._in_flight.get(nonce):
+            self._in_flight[nonce] = flight._replace(is_refused=not has_waited)
+            if has_waited:
+                self._last_tip = flight.attempt.offer.tip
+
+    def _note_paid(self, name: str) -> None:
+        """Remember the tip that was enough. Behind a lagging provider, later copies offer more."""
+        for one in self._in_flight.values():
+            self._last_tip = one.tips.get(name, self._last_tip)
 
     def _new_receipts(self, known: set[int]) -> Steps[list[Receipt]]:
         (count,) = yield [("eth_getTransactionCount", [self.address, "latest"])]
@@ -332,6 +385,7 @@ class Sender:
         found: dict[int, Receipt] = {}
         for (nonce, name), answer in zip(wanted, answers, strict=True):
             if receipt := result_of(answer):
+                self._note_paid(name)
                 gas, succeeded = int(receipt["gasUsed"], 16), int(receipt["status"], 16) == 1
                 cost = gas * int(receipt["effectiveGasPrice"], 16)
                 place = int(receipt["blockNumber"], 16), receipt.get("contractAddress")
@@ -367,6 +421,8 @@ class Sender:
             return {}
         signed = [self._sign(one) for one in attempts]
         answers = yield Concurrent([call for _, call in signed])
+        for one, answer in zip(attempts, answers, strict=True):
+            self._note_answer(one.nonce, answer)
         return {
             one.nonce: name
             for one, (name, _), answer in zip(attempts, signed, answers, strict=True)
@@ -378,7 +434,7 @@ class Sender:
         replacements = 0
         while True:
             name, call = self._sign(attempt)
-            answer = yield from _ask_twice(call, name)
+            answer = yield from self._noting(attempt.nonce, _ask_twice(call, name))
             if node_errors.is_accepted(answer):
                 return name
             if node_errors.is_nonce_used(answer):  # Perhaps by this one, whose answer was lost.
@@ -413,11 +469,12 @@ class Sender:
         """Return a transaction's hash and the call that sends it. It is in flight from now on."""
         nonce, name, raw = self._signed(attempt)
         last = self._in_flight.get(nonce)
-        others = [one for one in last.hashes if one != name] if last else []
-        self._signed_at, self._last_tip = time.monotonic(), attempt.offer.tip
+        others = [one for one in last.tips.items() if one[0] != name] if last else []
+        tips = dict([*others, (name, attempt.offer.tip)][-_HASHES_KEPT:])
+        self._signed_at = time.monotonic()
         is_repeated = last is not None and last.attempt.offer.tip == attempt.offer.tip
         offered_at = last.offered_at if last and is_repeated else self._signed_at
-        self._in_flight[nonce] = _InFlight(attempt, (*others, name)[-_HASHES_KEPT:], offered_at)
+        self._in_flight[nonce] = _InFlight(attempt, tips, offered_at)
         return name, ("eth_sendRawTransaction", ["0x" + raw.hex()])
 
     def _signed(self, attempt: Attempt) -> Signed:
@@ -436,6 +493,11 @@ class Sender:
             }
         )
         return Signed(nonce, signed.hash.to_0x_hex(), bytes(signed.raw_transaction))
+
+
+def _ask_once(call: Call) -> Steps[Answer]:
+    (answer,) = yield [call]
+    return answer
 
 
 def _ask_twice(call: Call, transaction: str) -> Steps[Answer]:

@@ -20,6 +20,7 @@ from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from tests.support.settlement.rpc_provider import CannedResponse, Provider, refused
+from tests.support.waiting import wait_until
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -115,6 +116,7 @@ def test_receipt_of_a_transaction_that_beats_its_replacement_is_found(
     with payer.without_blocks(), payer.through(lambda *_: "0x") as (dropping, _):
         first = payer.send(1)
         assert payer.send(1, dropping) != first
+    wait_until(payer.received)  # Waiting for the receipt would send a replacement that arrives.
     assert payer.executed(1) == [first[0]]
 
 
