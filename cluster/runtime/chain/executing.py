@@ -3,6 +3,7 @@
 import re
 import time
 from collections.abc import Sequence
+from functools import partial
 from typing import Final
 from weakref import WeakKeyDictionary
 
@@ -42,7 +43,8 @@ def execute(
 ) -> list[Receipt]:
     """Send transactions in order, and return their receipts, with `may_fail` also of failed ones.
 
-    With the guardian's tips, they replace pending ones, and are sent for longer.
+    With the guardian's tips, they replace pending ones, and are sent for longer. One that is
+    replaced itself is sent again after the others, so none may depend on another.
     Raises DeploymentRefusedError, RefusedError, ChainError, NodeError.
     """
     # A person's key may have pending transactions of other programs.
@@ -52,9 +54,15 @@ def execute(
     used = _used_nonces.setdefault(web3, {})
     own.used_nonces = used.get(own.address, 0)
     receipts: list[Receipt] = []
+    send = partial(_send_some, web3, own, chain_id, may_repeat=is_urgent)
     try:
         while left := transactions[len(receipts) :]:
-            receipts += _send_some(web3, own, chain_id, left[:IN_FLIGHT_MAX], seconds)
+            some, end = left[:IN_FLIGHT_MAX], time.monotonic() + seconds
+            for one, first in zip(some, send(some, seconds), strict=False):
+                found = first
+                while found is None:
+                    found = send([one], end - time.monotonic())[0]
+                receipts.append(found)
             used[own.address] = own.used_nonces
             for one, receipt in zip(transactions, receipts, strict=False):
                 if not receipt.succeeded and not may_fail:
@@ -83,22 +91,33 @@ def execute(
 
 
 def _send_some(
-    web3: Web3, sender: Sender, chain_id: int, transactions: Sequence[Transaction], seconds: float
-) -> list[Receipt]:
-    """Send the first transactions, and return their receipts. Raises UnknownOutcomeError."""
+    web3: Web3,
+    sender: Sender,
+    chain_id: int,
+    transactions: Sequence[Transaction],
+    seconds: float,
+    *,
+    may_repeat: bool,
+) -> list[Receipt | None]:
+    """Send the first transactions, and return their receipts. Raises UnknownOutcomeError.
+
+    With `may_repeat`, None stands for one whose nonce another transaction has used.
+    """
     try:
         sent = run(sender.send(chain_id, transactions), web3)
     except UnknownOutcomeError as error:
         if _LASTING.search(str(error)):
             seconds = min(seconds, UNCONFIRMED_SECONDS)
         try:  # A provider may have passed them on, and lost only its answer.
-            return _await_all(web3, sender, sender.pending, seconds)
+            return _await_all(web3, sender, sender.pending, seconds, may_repeat=may_repeat)
         except UnknownOutcomeError:
             raise error from None
-    return _await_all(web3, sender, sent, seconds)
+    return _await_all(web3, sender, sent, seconds, may_repeat=may_repeat)
 
 
-def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float) -> list[Receipt]:
+def _await_all(
+    web3: Web3, sender: Sender, sent: dict[int, str], seconds: float, *, may_repeat: bool
+) -> list[Receipt | None]:
     """Wait for transactions, also while no provider answers. Raises UnknownOutcomeError."""
     began = time.monotonic()
     end = began + seconds
@@ -110,7 +129,9 @@ def _await_all(web3: Web3, sender: Sender, sent: dict[int, str], seconds: float)
             if time.monotonic() >= end:
                 raise UnknownOutcomeError(str(error), sender.pending[min(sent)]) from error
             time.sleep(_PAUSE_SECONDS)
-    if missing := sent.keys() - {one.nonce for one in receipts}:
+    found = {one.nonce: one for one in receipts}
+    missing = sent.keys() - found.keys()
+    if missing and not (may_repeat and sender.is_used(max(missing))):
         reason = f"has no receipt after {time.monotonic() - began:.0f} s"
         raise UnknownOutcomeError(reason, sender.pending[min(missing)])
-    return sorted(receipts, key=lambda one: one.nonce)
+    return [found.get(nonce) for nonce in sorted(sent)]

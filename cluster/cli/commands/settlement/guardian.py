@@ -18,7 +18,7 @@ from quorumbook.cluster.cli.commands.settlement.vault_options import (
     block_option,
     place_options,
 )
-from quorumbook.cluster.runtime.chain.sending.gas_price import GWEI, URGENT_TIPS
+from quorumbook.cluster.runtime.chain.sending.gas_price import GWEI, URGENT_TIPS, USUAL_TIPS
 from quorumbook.cluster.runtime.output.console import price, print_lines, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import chain_time
@@ -56,11 +56,12 @@ def guardian() -> None:
 
 
 def sends_calls(
-    show: Callable[[VaultReader], Result],
+    show: Callable[[VaultReader], Result], *, is_urgent: bool = True
 ) -> Callable[[Callable[..., list[Call]]], Callable[..., None]]:
     """Turn a function that prepares the guardian's transactions into a command.
 
     The command sends the transactions and then shows the vault, or it only prints or signs them.
+    Only urgent ones replace a waiting transaction, and are sent again if they are replaced.
     """
 
     def decorated(prepare: Callable[..., list[Call]]) -> Callable[..., None]:
@@ -78,8 +79,9 @@ def sends_calls(
                 calls = prepare(vault=own, **rest)
                 if is_signed:
                     return _printed_signed(own.sign(calls))
+                payer = own if is_urgent else own.with_tips_up_to(USUAL_TIPS.most)
                 for call in calls:
-                    own.send(call)
+                    payer.send(call)
                 return show(own)
 
         option = click.option(
@@ -127,7 +129,7 @@ def pause(*, vault: VaultReader, hours: int) -> list[Call]:
 
 
 @guardian.command("resume")
-@acting
+@sends_calls(_standing, is_urgent=False)  # Sent again, it would end the pause that has replaced it.
 def resume(*, vault: VaultReader) -> list[Call]:
     """End a pause early. The next one may not begin any sooner.
 

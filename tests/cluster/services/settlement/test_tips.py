@@ -115,6 +115,38 @@ def test_restarted_sender_outbids_its_own_pending_transaction(
     assert busy.tips[-2:] == USUAL[1:3]
 
 
+def test_pause_is_sent_again_when_another_command_has_taken_its_nonce(
+    url: str, busy: ArbitrumProvider, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sender, "_URGENT_OVERTAKEN_S", 0.5)
+    vault, true_answer = Development(url, version=3), busy.answer
+    guardian = vault.vault.functions.guardian().call()
+    accounts = map(deploy.local_account, development_keys())
+    account = next(one for one in accounts if one.address == guardian)
+    nonce, busy.others_tip = vault.web3.eth.get_transaction_count(guardian), NEVER
+
+    def answer(method: str, values: Any) -> Any:
+        found = true_answer(method, values)
+        if method == "eth_sendRawTransaction" and busy.others_tip == NEVER:
+            busy.others_tip = -1
+            execute(vault.web3, account, [payment()], tips=URGENT_TIPS)
+        return found
+
+    busy.answer = answer
+    result = command(busy, vault, "guardian", "pause")
+
+    assert result.exit_code == 0, result.output
+    assert vault.vault.functions.paused().call()
+    assert vault.web3.eth.get_transaction_count(guardian) == nonce + 2
+
+
+def test_resume_does_not_replace_a_pause_that_waits(url: str, busy: ArbitrumProvider) -> None:
+    vault, busy.pending_tip = Development(url, version=3), GWEI
+
+    assert command(busy, vault, "guardian", "resume").exit_code == 1
+    assert busy.tips == USUAL[:1]
+
+
 def test_wait_ends_when_another_transaction_has_used_the_nonce(
     url: str, busy: ArbitrumProvider, web3: Web3, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -131,7 +163,7 @@ def test_wait_ends_when_another_transaction_has_used_the_nonce(
 def test_quick_refusals_raise_no_real_tip(
     busy: ArbitrumProvider, web3: Web3, monkeypatch: pytest.MonkeyPatch, message: str
 ) -> None:
-    monkeypatch.setattr(sender, "RESEND_S", 0 if "underpriced" in message else 3_600)
+    monkeypatch.setattr(sender, "_LATE_S", 3_600)
     own, true_answer, tips = Sender(PAYER, 100 * GWEI), busy.answer, list[int]()
 
     def answer(method: str, values: Any) -> Any:
