@@ -27,6 +27,7 @@ from quorumbook.cluster.cli.commands.options.replica_options import (
     replicas_option,
     restore_of,
     verdict,
+    why_keys_are_needed,
 )
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.runtime.local.deployment import DEFAULT_BASE_PORT, Plan, holds_cluster
@@ -219,9 +220,9 @@ def restore_cluster(
             reached = restoring.replay_to(
                 store, folder, progress, warn, index=index, time_ns=time_ns, confirmed=confirmed
             )
-            if is_latest and reached.state.requires_signatures:
+            if is_latest and (why := why_keys_are_needed(reached.state, secrets or choice.data)):
                 raise DeploymentError(
-                    "this exchange has signed commands, so only its replica keys can show which "
+                    f"this exchange {why}, so only its replica keys can show which "
                     "entries are genuine: give --replicas your replicas.txt, or --secrets. To "
                     f"trust the whole store instead, use --to-index {reached.state.index}"
                 )

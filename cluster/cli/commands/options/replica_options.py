@@ -43,11 +43,33 @@ def keep_replica_keys(folder: Path, state: PastState) -> None:
     replace(folder / FILE, encode_replica_keys(keys, state.restore))
 
 
+def why_keys_are_needed(state: PastState, own_folder: Path) -> str:
+    """Return why the newest state must not be taken without replica keys; "" if it may be.
+
+    A forged state can deny that it has signed commands. But it cannot change the operator's own
+    files, and only with the vault can it take real money.
+    """
+    from quorumbook.cluster.operations.public_file.exchange_file import FILE as PUBLIC_FILE
+    from quorumbook.cluster.operations.public_file.exchange_file import REAL
+    from quorumbook.cluster.runtime.local.settings_files import read_values
+    from quorumbook.cluster.services.markets.source import DEVELOPMENT_CHAINS
+
+    if state.requires_signatures or (own_folder / FILE).exists():
+        return "has signed commands"
+    is_public = state.vault is not None and state.vault.chain_id not in DEVELOPMENT_CHAINS
+    saved = own_folder / PUBLIC_FILE
+    is_real = saved.exists() and read_values(saved).get("kind") == REAL
+    return "is for real money" if is_public or is_real else ""
+
+
 def verdict(state: PastState, keys: list[bytes], index: int | None) -> list[str]:
     """Return the lines that say how much of a restored state the replicas have confirmed."""
     if index is None:
-        advice = f"NOT CONFIRMED: a thief on a node may have forged it. Give --replicas the {FILE}."
-        return [advice] * state.requires_signatures
+        advice = (
+            "NOT CONFIRMED: a thief on a node may have forged it. If the exchange has signed "
+            f"commands, give --replicas the {FILE}."
+        )
+        return [advice]  # Whatever the state says about signed commands, for it may be forged.
     lines = [f"The replicas have confirmed the log up to index {index}."]
     if index < state.index:
         lines.append("LATER ENTRIES ARE NOT CONFIRMED. After a theft, restore with --latest.")

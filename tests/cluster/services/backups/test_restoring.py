@@ -3,17 +3,19 @@
 import json
 import shutil
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from quorumbook.cluster.cli.commands.options.replica_options import verdict, why_keys_are_needed
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.services.backups.files import StoreError
 from quorumbook.cluster.services.backups.restoring import read_secrets, require_same_server_key
 from quorumbook.cluster.services.backups.store import open_store
 from quorumbook.node.audit.directory import read_journal
 from quorumbook.node.audit.log_tail import LogTail
-from quorumbook.node.audit.past_state import snapshot_digests, stamp_of
+from quorumbook.node.audit.past_state import PastState, snapshot_digests, stamp_of
 from tests.support.backups import (
     ENTRIES,
     GrowingNode,
@@ -65,6 +67,30 @@ def refused(source: Path, *words: object, code: int = 1) -> Any:
     text = backup_command("restore", source, source.parent / "new", *words, code=code)
     assert not (source.parent / "new").exists()
     return text
+
+
+@pytest.mark.parametrize(
+    ("name", "text"), [("exchange.toml", 'kind = "real"'), ("replicas.txt", "")]
+)
+def test_own_folder_and_not_the_store_says_whether_latest_needs_replica_keys(
+    source: Path, name: str, text: str
+) -> None:
+    (own := source.parent / "own").mkdir()
+    (own / name).write_text(text)
+
+    assert "give --replicas" in refused(source, "--latest", "--data", own)
+    assert restored(source, "--to-index", 110, "--data", own)["confirmed_index"] is None
+
+
+@pytest.mark.parametrize(("chain_id", "is_refused"), [(42_161, True), (31_337, False)])
+def test_latest_needs_replica_keys_for_a_vault_with_real_money(
+    source: Path, monkeypatch: pytest.MonkeyPatch, chain_id: int, *, is_refused: bool
+) -> None:
+    monkeypatch.setattr(PastState, "vault", SimpleNamespace(chain_id=chain_id))
+    state = PastState(GENESIS.encode())
+
+    assert bool(why_keys_are_needed(state, source)) == is_refused
+    assert "NOT CONFIRMED" in verdict(state, [], None)[0]
 
 
 def test_latest_has_all_committed_entries_and_no_other(source: Path) -> None:
