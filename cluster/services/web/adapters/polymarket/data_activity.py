@@ -203,7 +203,10 @@ def _record_of(fill: Fill) -> TradeRecord:
 def _of_entry(one: StatementEntry) -> Activity:
     key = (one.stamp_ns, one.log_index, one.ordinal, one.part)
     if one.kind != EntryType.FILL:
-        return Activity(key, _TYPES.get(one.kind, ""), one.market, abs(one.lots), abs(one.amount))
+        # This API has no signs, so a withdrawal that comes back must not look like a second one.
+        is_returned = one.kind == EntryType.WITHDRAWAL and one.amount > 0
+        kind = "DEPOSIT" if is_returned else _TYPES.get(one.kind, "")
+        return Activity(key, kind, one.market, abs(one.lots), abs(one.amount))
     token, is_taker = token_of(one.intent, one.market), one.liquidity == Liquidity.TAKER
     terms = (token, side_of(one.intent), one.price, one.fill_id, is_taker)
     return Activity(key, "TRADE", one.market, one.lots, one.price * one.lots, *terms)
