@@ -110,6 +110,28 @@ def test_pings_take_no_place_of_a_query_at_a_slow_node() -> None:
     asyncio.run(body())
 
 
+def test_leader_that_needs_three_seconds_to_confirm_a_read_answers_it() -> None:
+    async def body() -> None:
+        async with asyncio.timeout(60), single_node() as node:
+
+            async def barrier() -> int:
+                await asyncio.sleep(3)
+                return node.venue.log_index
+
+            node.read_barrier = barrier  # type: ignore[method-assign]
+            reader = Reader(
+                [Address("127.0.0.1", node.port)],
+                OPERATOR,
+                timing=ClientTiming(),
+                random=random.Random(1),
+            )
+            assert (await reader.ask(messages.STATUS)).log_index == node.venue.log_index
+            assert not any(node.gateway.counters.refusals)
+            await reader.close()
+
+    asyncio.run(body())
+
+
 def test_old_refusal_is_not_named_for_a_query_that_waits_at_a_node_again() -> None:
     async def body() -> None:
         async with asyncio.timeout(60), single_node(limits=GatewayLimits(queries=1)) as node:

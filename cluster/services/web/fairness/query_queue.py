@@ -1,7 +1,7 @@
 """Shares a connection's queries to a node among cancels, orders and reads.
 
-A node takes 16 queries of a connection at a time. In a single queue, the query of a "cancel all"
-would wait behind thousands of previews.
+A node takes 16 queries of a connection at a time, and counts pings among them. In a single queue,
+the query of a "cancel all" would wait behind thousands of previews.
 """
 
 import asyncio
@@ -9,11 +9,11 @@ from collections.abc import Callable, Hashable
 from time import monotonic_ns
 from typing import Final
 
+from quorumbook.client.streams.reader import QUERIES_AT_ONCE
 from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, current_step
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.http.callers import Weight
 from quorumbook.cluster.services.web.http.problems import OverloadedError
-from quorumbook.node.protocol.messages import MAX_QUERIES
 from quorumbook.node.round_robin import RoundRobin
 
 RESERVED: Final = 2
@@ -100,7 +100,7 @@ class QueryQueue:
     def _has_room(self, lane: _Lane) -> bool:
         cancels = self._lanes[Weight.CANCEL]
         reserved = 0 if lane is cancels else max(0, RESERVED - cancels.in_flight)
-        return self._in_flight < MAX_QUERIES - reserved
+        return self._in_flight < QUERIES_AT_ONCE - reserved
 
     def _count(self, lane: _Lane, change: int) -> None:
         lane.in_flight += change

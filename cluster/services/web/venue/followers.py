@@ -13,18 +13,17 @@ from typing import Final
 from weakref import WeakValueDictionary
 
 from quorumbook.client import ClientError
-from quorumbook.client.streams.reader import Answer, Reader
+from quorumbook.client.streams.reader import QUERIES_AT_ONCE, Answer, Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.fairness.metering import QUERY_SECONDS, current_step
 from quorumbook.cluster.services.web.venue.broker_client import BrokerClient
-from quorumbook.node.protocol.messages import MAX_QUERIES
 
 PATIENCE_SECONDS: Final = 1.0
 REST_SECONDS: Final = 5.0
 """A follower that has failed is not asked for so long."""
 _CONNECTIONS: Final = 4
-"""To each follower. A node takes only MAX_QUERIES queries of a connection at a time."""
+"""To each follower. A connection has only QUERIES_AT_ONCE queries in flight."""
 _OF_CLIENT: Final = 8
 """Queries at a time, so that an owner with many sockets does not delay the others."""
 
@@ -43,7 +42,7 @@ class Followers:
         self._resting_until: dict[Address, float] = {}
         self._turns = count()
         # A burst waits here, where the wait does not count as a follower's slowness.
-        self._room = asyncio.Semaphore(2 * _CONNECTIONS * MAX_QUERIES)
+        self._room = asyncio.Semaphore(2 * _CONNECTIONS * QUERIES_AT_ONCE)
         self._room_of: WeakValueDictionary[object, asyncio.Semaphore] = WeakValueDictionary()
         self.answers: Final = Counter({"follower": 0, "leader": 0})
 
@@ -80,7 +79,7 @@ class Followers:
         if not usable:
             return None
         # Queries that follow each other go to one node, which then wakes up once for all of them.
-        rounds, place = divmod(next(self._turns) // MAX_QUERIES, len(usable))
+        rounds, place = divmod(next(self._turns) // QUERIES_AT_ONCE, len(usable))
         address = usable[place]
         name = address, rounds % _CONNECTIONS
         if name not in self._readers:

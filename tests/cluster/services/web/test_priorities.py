@@ -12,6 +12,7 @@ import pytest
 
 from quorumbook import Intent, NewOrder
 from quorumbook.client import ClientError, NotConnectedError
+from quorumbook.client.streams.reader import QUERIES_AT_ONCE
 from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.cluster.services.web.fairness import (
     command_queue,
@@ -156,7 +157,7 @@ async def test_queries_of_cancels_orders_and_other_readers_pass_a_flood_of_reads
     node = Node()
     others = [("reader", Weight.READ), ("order", Weight.WRITE), ("cancel", Weight.CANCEL)]
     tasks = await started(*(node.ask(*one) for one in [("eve", Weight.READ)] * 200 + others))
-    usual = MAX_QUERIES - query_queue.RESERVED
+    usual = QUERIES_AT_ONCE - query_queue.RESERVED
     assert node.asked == ["eve"] * usual + ["cancel"]
     node.answers.set()
     await asyncio.gather(*tasks)
@@ -164,11 +165,20 @@ async def test_queries_of_cancels_orders_and_other_readers_pass_a_flood_of_reads
 
 
 @in_event_loop
+async def test_even_cancels_leave_room_for_two_pings() -> None:
+    node = Node()
+    tasks = await started(*(node.ask("eve", Weight.CANCEL) for _ in range(50)))
+    assert len(node.asked) == MAX_QUERIES - 2
+    node.answers.set()
+    await asyncio.gather(*tasks)
+
+
+@in_event_loop
 async def test_reads_behind_a_silent_node_are_refused_and_take_no_room(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(query_queue, "READ_WAIT_SECONDS", 0.01)
-    node, usual = Node(), MAX_QUERIES - query_queue.RESERVED
+    node, usual = Node(), QUERIES_AT_ONCE - query_queue.RESERVED
     for rounds in (1, 2):
         tasks = await started(*(node.ask("eve", Weight.READ) for _ in range(50)))
         errors: list[Any] = await asyncio.gather(*tasks[usual:], return_exceptions=True)
