@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from typing import Annotated, Final
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
@@ -14,6 +14,7 @@ from quorumbook.node.domain.identifiers import NAME_SIZE
 
 ANSWERS_MAX: Final = 20
 CHALLENGE_SECONDS_MAX: Final = 30 * 86_400
+USUAL_CHALLENGE_SECONDS: Final = 300
 _NAME: Final = re.compile(r"question #\S*-[0-9a-f]{12}")
 Title = Annotated[str, Meta(max_length=TITLE_CHARACTERS_MAX)]
 Text = Annotated[str, Meta(max_length=20_000)]
@@ -28,6 +29,8 @@ class NewQuestion(msgspec.Struct, forbid_unknown_fields=True):
 
     `chance` is where YES starts, in percent; answers start equal. The market maker may lose
     `liquidity` for each answer. With `closes_at` 0, betting ends when a moderator says so.
+    `challenge_seconds` must not be below the exchange's limit of that name. Its default is 300, or
+    that limit if it is longer.
     """
 
     title: Title
@@ -40,7 +43,7 @@ class NewQuestion(msgspec.Struct, forbid_unknown_fields=True):
     closes_at: Time = 0
     chance: Annotated[int, Meta(ge=2, le=98)] = 50
     liquidity: Annotated[int, Meta(ge=10, le=10_000_000)] = 2_000
-    challenge_seconds: Annotated[int, Meta(ge=1, le=CHALLENGE_SECONDS_MAX)] = 300
+    challenge_seconds: Annotated[int, Meta(ge=1, le=CHALLENGE_SECONDS_MAX)] | UnsetType = UNSET
 
 
 class AnswerTitle(msgspec.Struct, forbid_unknown_fields=True):

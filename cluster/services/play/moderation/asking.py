@@ -9,6 +9,7 @@ import msgspec
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
 from quorumbook.cluster.runtime.catalogue.questions import (
+    USUAL_CHALLENGE_SECONDS,
     NewQuestion,
     QuestionEdit,
     event_name,
@@ -38,7 +39,7 @@ def plan_of(request: Request) -> EventPlan:
         asked.closes_at * 10**6,
     )
     terms = Terms(
-        challenge_ns=asked.challenge_seconds * NANOSECONDS_PER_SECOND,
+        challenge_ns=(asked.challenge_seconds or USUAL_CHALLENGE_SECONDS) * NANOSECONDS_PER_SECOND,
         price=None if asked.answers else asked.chance * PRICE_SCALE // 100,
         liquidity=asked.liquidity * MICRO_USDC_PER_USDC,
     )

@@ -28,6 +28,7 @@ from quorumbook.cluster.services.web.moderation.requests import (
 )
 from quorumbook.cluster.services.web.serving.operations import Call, Operations
 from quorumbook.cluster.services.web.site.pictures import small_picture
+from quorumbook.node.domain.limits import Limit
 
 operations: Final = Operations("Moderators")
 _ONE: Final = "/v1/moderation/questions/{event:int}"
@@ -55,6 +56,13 @@ async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
         raise invalid("answers", "give at least two answers, or none for yes or no")
     if body.answers and body.chance != NewQuestion("").chance:
         raise invalid("chance", "only a question for yes or no has a starting chance")
+    if body.challenge_seconds is not msgspec.UNSET:
+        status = await call.services.exchange.client.queries.status()
+        if body.challenge_seconds < (least := status.limits[Limit.CHALLENGE_SECONDS]):
+            raise invalid(
+                "challenge_seconds",
+                f"the time to correct a result must be at least {least} seconds on this exchange",
+            )
     return await submit(call, "ask", "", {"body": msgspec.to_builtins(body)})
 
 

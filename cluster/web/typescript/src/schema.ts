@@ -4501,6 +4501,8 @@ export interface components {
      *
      *     `chance` is where YES starts, in percent; answers start equal. The market maker may lose
      *     `liquidity` for each answer. With `closes_at` 0, betting ends when a moderator says so.
+     *     `challenge_seconds` must not be below the exchange's limit of that name. Its default is 300, or
+     *     that limit if it is longer.
      */
     NewQuestion: {
       title: string;
@@ -4515,7 +4517,6 @@ export interface components {
       chance?: number;
       /** @description Default: `2000` */
       liquidity?: number;
-      /** @description Default: `300` */
       challenge_seconds?: number;
     };
     /**

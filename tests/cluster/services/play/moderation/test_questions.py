@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from functools import partial
 from io import BytesIO
 from pathlib import Path
+from typing import Any
 
 import pytest
 from click.testing import CliRunner
@@ -60,6 +61,24 @@ def bet(member: Browser, market: int, outcome: str = "yes") -> None:
 
 def cash(member: Browser) -> float:
     return float(member("GET", "/v1/balances").json["cash"])
+
+
+def test_window_below_the_exchanges_is_refused_and_none_gets_the_least(
+    exchange: PlayExchange, moderator: Moderator
+) -> None:
+    def ask(**more: int) -> Any:
+        return moderator.browser("POST", QUESTIONS, {"title": "How long?", **more})
+
+    exchange.terminal("config", "limit", "challenge_seconds", "600")
+    try:
+        refused = ask(challenge_seconds=300)
+        assert (refused.status, refused.json["field"]) == (422, "challenge_seconds")
+        assert "at least 600 seconds" in refused.json["message"]
+        for answer in (ask(), ask(challenge_seconds=600)):
+            event = int(moderator.outcome(answer)["subject"].split()[1])
+            soon(lambda event=event: moderator.shown(event, "challenge_seconds") == [600])
+    finally:
+        exchange.terminal("config", "limit", "challenge_seconds", "0")
 
 
 def statuses_of_all_operations(caller: Browser) -> set[int]:
