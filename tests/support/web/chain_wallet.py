@@ -52,6 +52,8 @@ class ChainWallet(Wallet):
         """Others fill every block at this tip. A transaction that offers no more is dropped."""
         self.reports_drops = False
         """Whether such a one ends in an error, as where nodes wait for its block."""
+        self.failure = ""
+        """An error of its own, with which it answers the next transaction at once."""
         self.set_ether(10**18)
         if kind == "key":
             return
@@ -111,6 +113,9 @@ class ChainWallet(Wallet):
                 return {"result": self.sign_typed_data(json.loads(params[1]))}
             case "eth_sendTransaction":
                 self.sent.append(params[0])
+                if failure := self.failure:
+                    self.failure = ""
+                    return {"error": {"code": -32603, "message": failure}}
                 if int(params[0].get("maxPriorityFeePerGas", "0x0"), 16) <= self.others_tip:
                     late = {"error": {"code": -32603, "message": "context deadline exceeded"}}
                     return late if self.reports_drops else {"result": "0x" + secrets.token_hex(32)}

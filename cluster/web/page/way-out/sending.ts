@@ -14,6 +14,11 @@ const HIGHEST_TIP = 10n ** 9n;
 const NO_ETHER = /insufficient funds|gas required exceeds/i;
 /** Arbitrum drops a transaction that has waited for 12 seconds. */
 const DROPPED_MS = 15_000;
+/** A node that waits for a block cannot have given up earlier. */
+const LATE_MS = 10_000;
+const NO_ROOM = /deadline exceeded/i;
+/** Not every wallet has the standard's code for these, and its user can take any time to answer. */
+const NOT_SENT = /reject|denied|declin|cancel|\blocked|unlock/i;
 /** The code of an account that has a key, and sends its own transactions (EIP-7702). */
 const DELEGATED = '0xef0100';
 
@@ -22,6 +27,13 @@ let tip = FIRST_TIP;
 
 const messageOf = (error: unknown): string => String((error as Error | undefined)?.message ?? '').slice(0, 200);
 const quantity = (value: bigint | number): string => `0x${value.toString(16)}`;
+
+/** Where nodes answer only once a block has the transaction, an outbid one ends in an error. */
+function mayBeOutbid(error: unknown, askedAt: number): boolean {
+  const message = messageOf(error);
+  if (NO_ETHER.test(message) || codeOf(error) === REFUSED_BY_USER || refusalIn(error)) return false;
+  return NO_ROOM.test(message) || (Date.now() >= askedAt + LATE_MS && !NOT_SENT.test(message));
+}
 
 async function offerOf(provider: Provider): Promise<object> {
   const price = BigInt(await ask<string>(provider, 'eth_gasPrice'));
@@ -72,12 +84,11 @@ export async function send(
       params: [{ ...call, chainId: quantity(place.chain), ...terms }],
     });
   let mayBid = bids && tip < HIGHEST_TIP;
+  const askedAt = Date.now();
   const hashes = [
     await request(offer).catch(async (error) => {
-      // Where nodes answer only once a block has the transaction, an outbid one ends in an error.
-      const lacksEther = NO_ETHER.test(messageOf(error));
-      if (lacksEther) tip = FIRST_TIP;
-      if (!mayBid || lacksEther || codeOf(error) === REFUSED_BY_USER || refusalIn(error)) throw error;
+      if (NO_ETHER.test(messageOf(error))) tip = FIRST_TIP;
+      if (!mayBid || !mayBeOutbid(error, askedAt)) throw error;
       [tip, mayBid] = [HIGHEST_TIP, false];
       const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider)]);
       if (now !== nonce || stop.aborted) throw error;
@@ -95,18 +106,17 @@ export async function send(
       ),
     );
     const receipt = receipts.find(Boolean);
-    if (!receipt && mayBid && Date.now() >= bidAt) {
-      tip = HIGHEST_TIP;
+    if (!receipt && bids && Date.now() >= bidAt) {
+      if (mayBid) tip = HIGHEST_TIP;
       const [now, raised] = await Promise.all([nonceOf(provider, from), offerOf(provider)]).catch(() => []);
-      if (now === nonce && !stop.aborted) {
+      if (mayBid && now === nonce && !stop.aborted) {
         mayBid = false;
         tell(msg('The network is busy. Confirm a higher fee in your wallet'));
         // The nonce makes it a replacement. If a wallet ignores that, the vault still pays nothing twice.
         const hash = await request({ ...raised, nonce }).catch(() => null); // the earlier one may still arrive
         if (hash) hashes.push(hash);
-        if (!stop.aborted)
-          tell(msg('The network is busy. If nothing happens, speed the transaction up in your wallet'));
       }
+      if (!stop.aborted) tell(msg('The network is busy. If nothing happens, speed the transaction up in your wallet'));
       bidAt = Date.now() + DROPPED_MS;
     }
     if (receipt && !Number(receipt.status))

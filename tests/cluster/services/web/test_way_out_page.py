@@ -164,6 +164,27 @@ def test_exit_that_others_outbid_is_sent_again_with_its_nonce_and_a_higher_tip(
 
 
 @pytest.mark.slow
+def test_wallets_own_error_raises_no_tip_and_the_highest_tip_ends_in_a_hint(
+    chromium: Chromium, anvil_url: str, tmp_path: Path
+) -> None:
+    vault = in_thread(Exchange, anvil_url, tmp_path)
+    phone, wallet = visit(chromium, vault, ALICE)
+    wallet.failure = "The device is locked"
+    phone.page.clock.install()
+    phone.connect(link(vault.deployed.address))
+    phone.tap("Ask for an exit")
+    phone.sees("Your wallet or its network has failed")
+    assert len(wallet.sent) == 1
+
+    wallet.failure, wallet.others_tip = "context deadline exceeded", 10**9
+    phone.tap("Ask for an exit")
+    phone.page.get_by_text("Waiting for the network").wait_for()
+    phone.page.clock.fast_forward(15_000)
+    phone.page.get_by_text("speed the transaction up").wait_for()
+    assert [int(one["maxPriorityFeePerGas"], 16) for one in wallet.sent] == [10**8, 10**8, 10**9]
+
+
+@pytest.mark.slow
 def test_withdrawal_on_arbitrum_is_not_payable_before_its_block(
     chromium: Chromium, tmp_path: Path
 ) -> None:
