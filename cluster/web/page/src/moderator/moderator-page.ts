@@ -2,8 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import { get, put, reason } from '../state/api';
-import type { Card, Event as Happening, List, Schemas } from '../state/contract';
+import { get, getPages, put, reason } from '../state/api';
+import type { Card, Event as Happening, Schemas } from '../state/contract';
 import { RELOAD_MS } from '../state/exchange';
 import { askFirst } from '../parts/confirmation';
 import { Loading } from '../parts/loading';
@@ -26,7 +26,7 @@ const PAGE = 20;
 
 /** The questions whose betting has ended and that have no valid result yet, the oldest first. */
 async function awaitingResult(): Promise<Card[]> {
-  const { data } = await get<List<Happening>>('/v1/events?state=closed&periods=current&sort=closing&limit=100');
+  const { data } = await getPages<Happening>('/v1/events?state=closed&periods=current&sort=closing&limit=100');
   return data.filter(
     ({ series, markets, lines }) =>
       !series &&

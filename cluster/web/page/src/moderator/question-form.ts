@@ -1,6 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { post, reason } from '../state/api';
+import { repeat } from 'lit/directives/repeat.js';
+import { get, post, reason } from '../state/api';
 import { now } from '../state/clock';
 import type { Event as Happening, Schemas } from '../state/contract';
 import { isOver, titleOf } from '../text/market-words';
@@ -47,10 +48,28 @@ export class QuestionForm extends View {
   @state() private picture = '';
   @state() private pictureNote = '';
   @state() private isUploading = false;
+  @state() private leastWindow = 0;
   readonly #sender = new Sender();
   /** What the fields had at first. An edit sends only what differs, so it undoes no other moderator's edit. */
   #first = { title: '', description: '', category: '', picture: '', ends: '' };
   #answers: { market: number; title: string }[] = [];
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    if (this.edits) return;
+    get<Schemas['Limits']>('/v1/limits').then(
+      ({ exchange }) => (this.leastWindow = exchange.challenge_seconds ?? 0),
+      () => {}, // the server then refuses a window that is too short, and names the least
+    );
+  }
+
+  /** The times to correct a result that this exchange allows. */
+  get #windows(): [name: string, seconds: number][] {
+    const least = this.leastWindow;
+    const allowed = Object.entries(WINDOWS_SECONDS).filter(([, seconds]) => seconds >= least);
+    const lacksLeast = least > WINDOWS_SECONDS['5 minutes'] && allowed[0]?.[1] !== least;
+    return lacksLeast ? [[`${count(Math.ceil(least / 60))} minutes`, least], ...allowed] : allowed;
+  }
 
   protected override willUpdate(): void {
     const { about, edits } = this;
@@ -186,7 +205,7 @@ export class QuestionForm extends View {
   #terms(): TemplateResult {
     const isSingle = this.kind === 'single';
     const earlier = this.about?.markets[0]?.challenge_seconds;
-    const usual = Object.values(WINDOWS_SECONDS).find((one) => one === earlier) ?? WINDOWS_SECONDS['5 minutes'];
+    const usual = (this.#windows.find(([, seconds]) => seconds === earlier) ?? this.#windows[0]!)[1];
     return html`<label ?hidden=${!isSingle}
         >Starting chance of YES, in percent<input
           name="chance"
@@ -204,7 +223,11 @@ export class QuestionForm extends View {
       /></label>
       <label
         >Time to correct a result<select name="window">
-          ${Object.entries(WINDOWS_SECONDS).map(([name, seconds]) => html`<option value=${seconds} ?selected=${seconds === usual}>${name}</option>`)}
+          ${repeat(
+            this.#windows,
+            ([, seconds]) => seconds,
+            ([name, seconds]) => html`<option value=${seconds} ?selected=${seconds === usual}>${name}</option>`,
+          )}
         </select></label
       >`;
   }

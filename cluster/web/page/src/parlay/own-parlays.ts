@@ -4,9 +4,9 @@ import { customElement, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { ActingView } from '../parts/acting-view';
 import { Loading } from '../parts/loading';
-import { get } from '../state/api';
+import { getPages } from '../state/api';
 import { isInUse } from '../state/attention';
-import type { AccountEvent, List, Schemas } from '../state/contract';
+import type { AccountEvent, Schemas } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
 import { scoreOf } from '../state/live-prices';
 import { withJitter } from '../state/overload';
@@ -20,7 +20,7 @@ type Parlay = Schemas['Parlay'];
 
 const OFFERS_MS = 5_000;
 const ENDED_AT_ONCE = 5;
-const MOST = 500;
+const PAGE_MAX = 500;
 const STATES: Record<string, [name: string, look: string]> = {
   open: [msg('Undecided'), 'soft'],
   won: [`✓ ${msg('Won')}`, 'up'],
@@ -36,8 +36,10 @@ export class OwnParlays extends ActingView {
   /** The offer that waits for the user's confirmation. */
   @state() private selling?: Parlay;
   #endedShown = ENDED_AT_ONCE;
-  readonly #open = new Loading(() => get<List<Parlay>>(`/v1/parlays?limit=${MOST}`));
-  readonly #past = new Loading(() => get<List<Parlay>>(`/v1/past-parlays?limit=${this.#pastLimit}`));
+  readonly #open = new Loading(() => getPages<Parlay>(`/v1/parlays?limit=${PAGE_MAX}`));
+  readonly #past = new Loading(() =>
+    getPages<Parlay>(`/v1/past-parlays?limit=${Math.min(PAGE_MAX, this.#pastLimit)}`, this.#pastLimit),
+  );
   readonly #ended = new Set<number>();
   #offersTimer?: ReturnType<typeof setInterval>;
   #pastTimer?: ReturnType<typeof setTimeout>;
@@ -69,7 +71,7 @@ export class OwnParlays extends ActingView {
   }
 
   get #pastLimit(): number {
-    return Math.min(MOST, (this.#open.value?.data.length ?? 0) + this.#endedShown);
+    return (this.#open.value?.data.length ?? 0) + this.#endedShown;
   }
 
   #readOpen(): void {
@@ -112,7 +114,7 @@ export class OwnParlays extends ActingView {
           ({ id }) => id,
           (one) => this.#card(one),
         )}
-        ${this.#past.value?.next_cursor && this.#pastLimit < MOST ? html`<button @click=${more}>${msg('Show more')}</button>` : ''}
+        ${this.#past.value?.next_cursor ? html`<button @click=${more}>${msg('Show more')}</button>` : ''}
       </section>`;
     }, 0);
   }

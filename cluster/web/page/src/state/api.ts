@@ -1,7 +1,7 @@
 // Requests to the server, and the three ways in which one can fail.
 import { msg } from '@lit/localize';
 import { elapsed, isClockSet, now, sleep } from './clock';
-import type { Schemas } from './contract';
+import type { List, Schemas } from './contract';
 import { refusalWords, REJECTIONS, staffWords } from '../text/rejections';
 import { visible } from '../text/visible-text';
 import { noteDelay, withJitter } from './overload';
@@ -148,6 +148,17 @@ function failureOf(
 }
 
 export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
+
+/** Gets a list page by page, to its end or until it has `most` entries. `path` has a query already. */
+export async function getPages<T>(path: string, most = Infinity): Promise<List<T>> {
+  let list = await get<List<T>>(path);
+  while (list.next_cursor && list.data.length < most) {
+    const page = await get<List<T>>(`${path}&cursor=${encodeURIComponent(list.next_cursor)}`);
+    list = { ...page, data: [...list.data, ...page.data] };
+  }
+  return list;
+}
+
 const asking = new Map<string, Promise<unknown>>();
 
 /** Gets a public answer that may be some seconds old, so that a cache can give it to everybody. */

@@ -17,6 +17,7 @@ from tests.cluster.services.web.test_page import chromium
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import QUESTIONS, Moderator
+from tests.support.web.paging import one_at_a_time
 from tests.support.web.passkeys import on_localhost
 from tests.support.web.play_exchange import PlayExchange, play_exchange
 
@@ -285,3 +286,28 @@ def test_founder_decides_who_may_join_and_a_banned_member_sees_a_notice(
         expect(page.locator("season-panel .success")).not_to_be_empty()
         page.goto("/moderate")
         expect(page.get_by_text('began the season "Spring"')).to_be_visible()
+
+
+def test_all_questions_that_await_a_result_are_listed(
+    exchange: PlayExchange, chromium: Chromium
+) -> None:
+    moderator, titles = Moderator(exchange), ["On the first page?", "On the second page?"]
+    for title in titles:
+        moderator.do("close", moderator.ask(title)[0])
+    with phone_of(moderator.browser, exchange, chromium) as phone:
+        phone.page.route("**/v1/events?state=closed*", one_at_a_time)
+        phone.page.goto("/moderate")
+        for title in titles:
+            expect(phone.page.get_by_role("link", name=re.compile(f"^{title}"))).to_be_visible()
+
+
+def test_form_offers_no_shorter_time_to_correct_than_the_exchange_allows(
+    exchange: PlayExchange, chromium: Chromium
+) -> None:
+    limits = {"exchange": {"challenge_seconds": 600}, "requests": {}}
+    with phone_of(Moderator(exchange).browser, exchange, chromium) as phone:
+        phone.page.route("**/v1/limits", lambda route: route.fulfill(json=limits))
+        phone.page.goto("/moderate/new")
+        window = phone.page.locator("select[name=window]")
+        expect(window.locator("option")).to_have_text(["10 minutes", "1 hour", "1 day"])
+        expect(window).to_have_value("600")

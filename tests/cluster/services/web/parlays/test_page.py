@@ -16,6 +16,7 @@ from tests.cluster.services.web.test_page_without_eth import USDC
 from tests.support.reference.exchange import ReferenceExchange
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
+from tests.support.web.paging import one_at_a_time
 from tests.support.web.taps import tap_three_times
 from tests.support.web.wallet_app import WalletApp
 
@@ -114,6 +115,19 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     arrived = page.get_by_role("heading", name="Arrived in your wallet")
     expect(arrived).to_be_visible(timeout=3 * PATIENCE_MS)
     assert 119 * USDC < site.exchange.chain.usdc_of(wallet.address) <= 120 * USDC
+
+
+def test_open_parlays_beyond_one_answer_can_be_cashed_out(
+    site: Bookmaker, open_phone: Open
+) -> None:
+    user = site.user()
+    for _ in range(3):
+        assert user("POST", "/v1/parlays", site.bet(1, 2)).status == 200
+    page = phone_of(user, open_phone)
+    page.route("**/v1/*parlays?limit=*", one_at_a_time)
+    page.goto("/portfolio")
+
+    expect(page.get_by_role("button", name="Cash out for")).to_have_count(3)
 
 
 def test_lost_answer_is_looked_up_after_a_reload_and_the_parlay_is_cashed_out(

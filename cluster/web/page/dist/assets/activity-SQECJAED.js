@@ -1,0 +1,30 @@
+import{C as M,E as Q,F as U,J as X,K as V,Kb as nt,L as Z,M as D,Ob as mt,Qb as v,Rb as C,S as L,Y as P,_ as I,a as s,ba as F,ca as tt,d as _,e as O,f as x,fc as lt,g as K,gc as ct,ia as et,ka as rt,la as at,n as A,na as $,o as j,ob as Y,qa as ot,s as S,yb as st,zb as it}from"./chunk-SWLZOS3K.js";import{a as h,b as l,c as p,d as N,e as J,g as c,h as e,t as f}from"./chunk-6B5VW6FX.js";var B=864e5,ut={Day:B,Week:7*B,Month:30*B,All:1/0},g,w,y,T,E,dt,k=class extends A{constructor(){super(...arguments);p(this,E);this.range="All";p(this,g,0);p(this,w);p(this,y,new ot(async()=>{let t=K();return{now:t,...await S(`/v1/profit?from=${Math.max(0,t-ut[this.range])}`)}}));p(this,T,({kind:t})=>{t!=="order_filled"&&t!=="payout"||(l(this,w)??N(this,w,setTimeout(()=>{N(this,w,void 0),l(this,y).start()},j(at))))})}connectedCallback(){super.connectedCallback(),$.listeners.add(l(this,T)),l(this,y).start()}disconnectedCallback(){super.disconnectedCallback(),$.listeners.delete(l(this,T)),clearTimeout(l(this,w))}render(){return s`<section class="panel profit" aria-label=${e("Realized profit")}>
+      ${l(this,y).show(t=>J(this,E,dt).call(this,t),2)}
+    </section>`}};g=new WeakMap,w=new WeakMap,y=new WeakMap,T=new WeakMap,E=new WeakSet,dt=function({data:t,now:o}){N(this,g,Math.max(l(this,g),o-(t[0]?.[0]??o)));let i=Number(t[0]?.[1]??0),m=[],u=(n,d)=>m.push([Math.max(n,(m.at(-1)?.[0]??0)+1),d]);for(let[n,d]of t)m.length&&u(n-1,m.at(-1)[1]),u(n,Number(d)-i);return m.length&&u(o,m.at(-1)[1]),s`<div class="bar">
+        <h2>${e("Profit from sales and payouts")}</h2>
+        ${nt("profit-range",ut,l(this,g),this.range,n=>{this.range=n,l(this,y).start()})}
+      </div>
+      ${t.length>1?s`<price-chart .scale=${mt} .lines=${[{name:e("Profit"),chosen:!0,points:m}]}></price-chart>`:s`<small>${e("Profit counts here when you sell shares or they are paid out.")}</small>`}`},h([x()],k.prototype,"range",2),k=h([_("profit-chart")],k);function yt({state:a,batch:r,transaction:t,explorer_url:o}){return t?o?s`<a href=${o} title=${t} target="_blank" rel="noopener noreferrer"
+        >${e(c`Transaction ${P(t)}`)}</a
+      >`:s`${f(c`Transaction ${s`<code translate="no">${t}</code>`}`)}`:s`${a==="posted"||a==="final"?f(c`Settled in batch ${r}.`):e("Not on the chain yet.")}`}var R,G,W,b=class extends A{constructor(){super(...arguments);p(this,R);this.order="";this.logIndex="0";p(this,W,async()=>{let t=l(this,R,G),o=(await S(t).catch(()=>{}))?.data;this.answer={path:t,batches:o&&[...new Map(o.map(i=>[i.batch,i])).values()]}})}render(){if(!$.status?.vault)return s``;let t=this.answer?.path===l(this,R,G)?this.answer:void 0,o=t?.batches?.length&&t.batches.every(({transaction:i})=>i);return s`<small aria-live="polite">
+      ${t&&(t.batches?.map(i=>s`${yt(i)} `)??e("It cannot be read at the moment."))}
+      ${o?"":s`<button class="plain link" @click=${l(this,W)}>${t?e("Check again"):e("Transaction")}</button>`}
+    </small>`}};R=new WeakSet,G=function(){return`/v1/orders/${this.order}/settlements?log_index=${this.logIndex}`},W=new WeakMap,h([O()],b.prototype,"order",2),h([O({attribute:"log-index"})],b.prototype,"logIndex",2),h([x()],b.prototype,"answer",2),b=h([_("settlement-link")],b);var z=(a,r)=>a.reduce((t,o)=>t+Number(r(o)),0);function bt(a){return lt(a,r=>r.order_id??r).map(r=>{if(r.length===1)return r[0];let t=z(r,i=>i.shares),o=z(r,i=>Number(i.price)*Number(i.shares))/t;return{...r[0],shares:D(t),price:o.toFixed(3),amount:D(z(r,i=>i.amount))}})}function le(a,r){let t=ct(r,a);return a.length?s`<table class="wide">
+    <thead>
+      <tr>
+        <th>${e("What")}</th>
+        <th>${e("Cash")}</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${bt(a).map(o=>s`<tr>
+            <td>
+              ${t.has(o)?gt(t.get(o)):wt(o)}<small>${L(o.time)}</small>${o.order_id&&s`<settlement-link order=${o.order_id}></settlement-link>`}
+            </td>
+            <td>${X(o.amount,U).text}</td>
+          </tr>`)}
+    </tbody>
+  </table>`:s`<p class="empty">
+      ${M?e("Nothing yet. Every trade, payout and grant is shown here."):e("Nothing yet. Every trade, payout, deposit and withdrawal is shown here.")}
+    </p>`}var ht={get deposit(){return M?e("Play money"):e("Deposit")},fee_received:e("Fee received"),convert:e("NO became cash and other answers"),merge_outcomes:e("YES of all answers became cash"),shares_moved:e("Shares moved"),brought_forward:e("From before this history")},gt=({due:a,markets:r})=>s`${a>0?e("Cancelled: your loss was refunded"):e("Cancelled: your gain was taken back")}<br />${st(r)}`;function wt(a){let{kind:r,side:t,outcome:o,shares:i,price:m,amount:u}=a,n=a.market?$.markets.get(a.market):void 0;if(a.parlay)return s`${kt(a)} ${it(a.parlay)}`;if(r==="withdrawal")return vt(Number(u));if(r==="transfer")return Number(u)<0?e("Given to your agent"):e("Back from your agent");if(r==="redeem")return s`${Tt(a,n)} ${C(n)}${ft(a.market)}`;if(r==="fill"&&o&&i&&m){let[q,H]=[v(n,o,i),I(m)];return s`${f(t==="buy"?c`Bought ${q} at ${H}`:c`Sold ${q} at ${H}`)}
+    ${C(n)}`}let d=`${V(i??0)} ${F(n,"yes")} ${e("and")} ${V(i??0)} ${F(n,"no")}`,$t={...ht,split:e(c`Cash became ${d}`),merge:e(c`${d} became cash`)}[r];return s`${$t??(Number(u)<0?e("Paid"):e("Received"))} ${C(n)}`}function vt(a){if(a>0)return e("Withdrawal came back");if(M)return e("Taken back by a moderator");let r=$.session?.address;return r?e(c`Withdrawal to ${P(r)}`):e("Withdrawal")}function kt({kind:a,amount:r,price:t,parlay:o}){return a==="parlay_payout"?s`${rt(r)}${ft(o)}`:a==="parlay_bet"?e(c`Parlay placed at ${I(t)}`):a==="parlay_cash_out"?e("Parlay cashed out"):ht[a]??e("Your parlay")}function ft(a){let r=Y(a)?.payout;return r?s`<small>${e("Stake")} ${Q(r.stake)}</small>`:""}function Tt({market:a,price:r,shares:t,amount:o},i){let m=et(r);if(m&&Number(o))return s`${f(c`Paid out ${v(i,m,o)}`)}`;if(m&&t)return s`${f(c`Lost ${v(i,tt(m),t)}`)}`;let u=Y(a)?.payout;if(!u||!r)return e("Paid out");let n=Number(u.yes)>=Number(u.no)?"yes":"no",d=Z(n==="yes"?r:1-Number(r));return s`${f(c`Paid out ${v(i,n,u[n])} at ${d}`)}`}export{le as activityView};

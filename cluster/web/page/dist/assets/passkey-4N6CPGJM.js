@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-UWC46PYP.js";import"./chunk-2RVVCRHF.js";import"./chunk-IVD5BUGN.js";import"./chunk-NUP6ZRTA.js";import"./chunk-6B5VW6FX.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i,j}from"./chunk-O4PUG6K2.js";import"./chunk-NUP6ZRTA.js";import"./chunk-6B5VW6FX.js";export{c as forgetNews,g as isHeld,e as isPaying,b as lastNews,j as pay,d as payments,i as readWallet,h as sendAgain,f as sentence,a as walletView};

@@ -1,1 +1,0 @@
-import{a}from"./chunk-AFAF73XZ.js";import"./chunk-A5Y4MPYE.js";import"./chunk-NUP6ZRTA.js";import"./chunk-6B5VW6FX.js";export{a as WalletAddress};
