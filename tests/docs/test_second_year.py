@@ -27,13 +27,13 @@ from tests.support.namespaces.launching import (
     replace,
     restore,
     resume,
+    running_world,
     trade,
     withdraw,
 )
 from tests.support.namespaces.upgrading import (
     await_well,
     launch_with_last_release,
-    running_old_world,
     switch_rules,
     upgrade_all,
 )
@@ -63,7 +63,7 @@ def lose_and_restore(world: World) -> None:
 
 
 def test_first_operator_leaves_and_the_exchange_goes_on(tmp_path: Path) -> None:
-    with running_old_world(tmp_path) as world:
+    with running_world(tmp_path, (11, 12, 13, SERVER)) as world:
         team = world.team
         launch_with_last_release(world)
         admit_traders(world)

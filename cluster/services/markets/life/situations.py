@@ -94,8 +94,8 @@ class Situation:
         return [
             found.market
             for found in pending
-            # Rules 9 mark none, but only an elimination waits beside outcomes that go on.
-            if found.eliminated or (not has_winner and question.alive)
+            # Rules 9 mark none. A 0 without a winner is one, unless resolvers are halfway there.
+            if found.eliminated or (not has_winner and (question.alive or not _is_attested(found)))
         ]
 
     def halts(self, question: Question) -> list[Command]:
@@ -166,6 +166,11 @@ async def pending_results(office: Office, markets: Iterable[int]) -> dict[int, R
     """Return the results that are proposed or disputed, by market."""
     results = await ask_each(office.queries.resolution, list(markets))
     return {found.market: found for found in results if proposed_price(found) is not None}
+
+
+def _is_attested(found: ResolutionRecord) -> bool:
+    """Return whether resolvers may have proposed a result. A dispute deletes their attestations."""
+    return bool(found.attestations or found.round)
 
 
 def halts_by_market(markets: Iterable[MarketRecord]) -> list[Command]:

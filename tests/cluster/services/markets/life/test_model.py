@@ -326,3 +326,14 @@ def check(machine):
 
 def test_every_promise_holds():
     check(Life)
+
+
+class LifeUnderRules9(Life):
+    """Services still run under these rules, where only the planner guards a step."""
+
+    rules_version = 9
+    excused = frozenset({"signed", "halted", "whole", "corrected", "votes", "out"})
+
+
+def test_other_promises_hold_under_rules_9():
+    check(LifeUnderRules9)

@@ -247,7 +247,8 @@ class Walk:
             if new.state == MarketState.HALTED != old.state:
                 self.held.add(number)
             is_closed = new.state == MarketState.CLOSED != old.state
-            require(not is_closed or verb == "close", "withdrawn", f"{verb} closes {number}")
+            may_close = verb == "close" or self.setup.rules == 9  # Every result does that there.
+            require(not is_closed or may_close, "withdrawn", f"{verb} closes {number}")
 
     def _check_waiting(self, ballot, before, after):
         for number, old in before.items():
