@@ -138,11 +138,12 @@ def _take(out: BytesWriter, events: bytes, at: i64, kind: i64) -> None:
 def _has_rested(events: bytes, at: i64) -> bool:
     """Return whether the order that an event closes may have been in the book."""
     reason = i64(read_i32_le(events, at + layout.CLOSED_REASON))
-    if reason == CLOSE_BY_IMMEDIATE:
-        # A market order rests during an auction. Only then does the depth change when it closes.
+    if reason == CLOSE_BY_IMMEDIATE or reason == CLOSE_BY_HALT:
+        # These end a taker, but also a market order that rests during an auction, and the resting
+        # orders of a market with a note or a result. Only then does the depth change.
         following = at + i64(read_i32_le(events, at))
         return following < len(events) and i64(read_i16_le(events, following + 4)) == layout.DEPTH
-    return reason not in (CLOSE_BY_FILL_LIMIT, CLOSE_BY_SPENDING, CLOSE_BY_HALT)
+    return reason not in (CLOSE_BY_FILL_LIMIT, CLOSE_BY_SPENDING)
 
 
 def _write(out: BytesWriter, order: i64, price: i64, what: i64, side: i64, leaves: i64) -> None:

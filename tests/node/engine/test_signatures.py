@@ -87,6 +87,18 @@ def test_signature_ends_an_auction_without_a_trade(venue):
     assert (found.state, found.order_count, found.volume) == (HALTED, 0, 0)
 
 
+def test_followers_of_a_book_see_the_orders_leave_that_a_note_or_a_result_cancels(venue):
+    event, markets = venue.list_event(2, EventKind.INDEPENDENT)
+    for market in markets:
+        venue.execute(c.buy_yes(2, market, 4_000, 100, market), venue.traders[2])
+        assert len(venue.public.queue(market)) == 1
+
+    assert venue.together(s.EventClarify(event, market=markets[0])) == Code.OK
+    assert venue.together(yes(event, markets[1])) == Code.OK
+
+    assert [venue.public.queue(market) for market in markets] == [[], []]
+
+
 def test_halt_of_an_event_deletes_the_timer_of_an_auction(venue):
     event, (market,) = venue.list_event(1, EventKind.INDEPENDENT)
     venue.execute(c.MarketHalt(market), venue.sam)

@@ -15,6 +15,7 @@ from quorumbook.cluster.runtime.venue.roles import is_staff, protection_of
 from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.node.domain import since
+from quorumbook.node.domain.role_table import READ_EVERYTHING
 
 CATALOGUE_FAILURES: Final = (ClientError, DeploymentError, OSError)
 
@@ -75,8 +76,10 @@ class Office:
         return rules >= since.SIGNED_RESULTS_HALT
 
     async def votes(self) -> list[VoteRecord]:
-        """Return the votes that wait. Staff see only those about their events."""
-        return await (self.queries.staff_votes() if self.is_staff else self.queries.votes())
+        """Return the votes that wait. Staff see those about their events, and a stopper none."""
+        if self.is_staff:
+            return await self.queries.staff_votes()
+        return await self.queries.votes() if self.client.session.role in READ_EVERYTHING else []
 
     def subjects(self, events: Iterable[EventRecord], markets: Iterable[MarketRecord]) -> Subjects:
         """Return what identifies these events and markets in the catalogue."""

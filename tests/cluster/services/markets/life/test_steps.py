@@ -105,6 +105,16 @@ async def test_signature_and_halt_outlast_the_pause_of_a_circuit_breaker(world):
     assert await world.trade(2, 6_000) == 0
 
 
+@in_world("round")
+async def test_stopper_halts_and_disputes_without_seeing_the_votes(world):
+    await take(world, "olga", results.plan_markets, ["Monday"], ONE, WHY)
+
+    await take(world, "stopper", changes.plan_halt)
+    await take(world, "stopper", results.plan_dispute, "It is wrong.")
+
+    assert (world.markets()[2].disputed, states(world)[1]) == (True, HALTED)
+
+
 @in_world("round", rules=(10,), of_staff=True)
 async def test_signature_keeps_a_market_from_opening_at_its_time(world):
     await take(world, "sam", results.plan_markets, ["Wednesday"], ONE, WHY)

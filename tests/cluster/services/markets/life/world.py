@@ -41,7 +41,7 @@ STAFF, OPERATORS, TRADERS = ("sam", "sue"), ("olga", "omar"), ("alice", "bob")
 RESOLVERS = ("first resolver", "second resolver")
 KEYS = {
     name: SigningKey(name.encode().ljust(32))
-    for name in (*STAFF, *OPERATORS, *TRADERS, *RESOLVERS, "house")
+    for name in (*STAFF, *OPERATORS, *TRADERS, *RESOLVERS, "house", "stopper")
 }
 BYSTANDER, EVENT, LINES = 1, 2, 3
 """Market 1 in event 1 stands by, and no step may change it. A match has its lines in event 3."""
@@ -117,6 +117,7 @@ def _exchange_without_event(rules, staff_limit):
     for names, role in ((OPERATORS, Role.OPERATOR), (RESOLVERS, Role.RESOLVER)):
         for name in names:
             driver.execute(basic.KeyGrant(public[name], role))
+    driver.execute(basic.KeyGrant(public["stopper"], Role.STOPPER))
     driver.execute(staff.StaffLimitsSet(staff_limit, 0))
     return driver, {driver.number_of(key): name for name, key in public.items()}
 
