@@ -98,7 +98,7 @@ class Endpoint:
         self._is_own_api = operation.path.startswith("/v1/")
         self._is_in_usdc = bool(_IN_USDC.fullmatch(f"{operation.method} {operation.path}"))
         is_strict, ignored = self._is_own_api or self.checks_reads, self.ignored_parameters
-        if self._is_own_api and operation.method == "GET":
+        if self._is_own_api and operation.method in {"GET", "HEAD"}:
             ignored = frozenset({"max_age"})  # An answer that is never cached is new enough.
         self._input = RequestInput(operation, ignored, is_strict=is_strict)
 
