@@ -34,8 +34,8 @@ OF_THE_EXCHANGE = {"settlement status", "pause halted"}
 
 
 def runbook(page: str = "docs/on-call/stolen-keys.md", heading: str = HEADING) -> list[str]:
-    """Return the commands in the section's blocks of code, in order."""
-    section = (ROOT / page).read_text().split(heading)[1].split("\n## ")[0]
+    """Return the commands of the section's steps, in order. Subsections are for other cases."""
+    section = (ROOT / page).read_text().split(heading)[1].split("\n##")[0]
     lines = re.findall(r"^ *quorumbook ([^#\n]+)", section, re.MULTILINE)
     return [line.strip() for line in lines if line.strip() not in OF_THE_EXCHANGE]
 
