@@ -20,17 +20,25 @@ def unpack_frames(packed: bytes) -> bytes:
 
 
 def frames_after(
-    transaction: Transaction, feed: int, log_index: int, ordinal: int = WHOLE_ENTRY
+    transaction: Transaction,
+    feed: int,
+    log_index: int,
+    ordinal: int = WHOLE_ENTRY,
+    *,
+    earliest_ns: int = 0,
 ) -> Iterator[bytes]:
-    """Yield the events of a feed behind a position, in log order, some at a time."""
+    """Yield the events of a feed behind a position, in log order, some at a time.
+
+    Rows that begin before `earliest_ns` are not read.
+    """
     # The conditions with one column are those that PostgreSQL sends to other servers.
     find_start = (
         "SELECT stamp_ns, log_index, ordinal FROM history_log WHERE feed = ? AND log_index <= ? "
         "AND (log_index, ordinal) <= (?, ?) AND stamp_ns >= ? "
         "ORDER BY log_index DESC, ordinal DESC LIMIT 1"
     )
-    start = newest_row(transaction, find_start, (feed, log_index, log_index, ordinal))
-    since_ns, *first = start or (0, 0, 0)
+    start = newest_row(transaction, find_start, (feed, log_index, log_index, ordinal), earliest_ns)
+    since_ns, *first = start or (earliest_ns, 0, 0)
     rows = transaction.iterate(
         "SELECT frames FROM history_log WHERE feed = ? AND log_index >= ? "
         "AND (log_index, ordinal) >= (?, ?) AND stamp_ns >= ? ORDER BY log_index, ordinal",

@@ -22,7 +22,7 @@ from quorumbook.client.history import proposals
 from quorumbook.client.history.books import ALL_MARKETS
 from quorumbook.client.history.database import Database, Transaction
 from quorumbook.client.history.event_log import frames_after
-from quorumbook.client.history.moved_months import local_orders
+from quorumbook.client.history.moved_months import local_orders, local_since_ns
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import ENTRY_COLUMNS, TRADE_COLUMNS
 from quorumbook.client.history.source import update_source
@@ -161,11 +161,12 @@ class HistoryWriter:
             if rows.modes[account] == NET:
                 self._accounting.offer(account, market, order_id, intent, leaves)
         self._load_holdings(transaction)
-        # The exchange's events may be recorded further than the private ones.
+        # The exchange's events may be recorded further than the private ones. Such events are
+        # recent, and recording must begin although the server of a moved month is down.
         private = self.positions[EXECUTIONS]
-        for frames in frames_after(
-            transaction, VENUE, max(private.log_index, private.complete_index)
-        ):
+        last = max(private.log_index, private.complete_index)
+        local_ns = local_since_ns(transaction)
+        for frames in frames_after(transaction, VENUE, last, earliest_ns=local_ns):
             for event in iterate_events(frames):
                 if isinstance(event, InboxConsumed):
                     rows.take_inbox(event.entry, event.kind)
