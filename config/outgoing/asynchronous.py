@@ -81,13 +81,21 @@ class Connections:
 
     def __init__(self) -> None:
         self._session: aiohttp.ClientSession | None = None
+        self._is_closed = False
 
     async def fetch(self, request: Request) -> Answer:
         """Return the answer to a request, with any status. Raises RequestError."""
-        return await AsyncRetrying(**retry_options(request))(self._try, request, Course(request))
+        retrying = AsyncRetrying(**retry_options(request))
+        try:
+            return await retrying(self._try, request, Course(request))
+        finally:
+            # A retry, or one of several requests at once, can outlive the connections' owner.
+            if self._is_closed:
+                await self.aclose()
 
     async def aclose(self) -> None:
-        """Close all connections."""
+        """Close all connections. Later requests leave none open."""
+        self._is_closed = True
         session, self._session = self._session, None
         if session is not None:
             await session.close()

@@ -19,6 +19,8 @@ from quorumbook.cluster.services.markets import pictures
 from quorumbook.cluster.services.markets.resolvers.json_address import JsonReader
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.source import JsonAddress
+from quorumbook.config.outgoing.asynchronous import Connections
+from quorumbook.config.outgoing.messages import Request
 from quorumbook.contracts.json_rpc import NodeError
 from quorumbook.contracts.node_provider import NodeProvider
 from quorumbook.node.telemetry.opentelemetry_sender import OpenTelemetrySender
@@ -139,6 +141,18 @@ def test_long_retry_after_is_obeyed(ask: Ask, monkeypatch: pytest.MonkeyPatch) -
     with web_server(answers(429, Retry_After="3600")) as server:
         fails(ask, server.url, LONG, monkeypatch)
     assert len(server.asked) == 1
+
+
+@pytest.mark.integration
+def test_request_that_outlives_its_owner_leaves_no_connection_open():
+    async def ask_after_closing(url):
+        connections = Connections()
+        await connections.aclose()
+        assert (await connections.fetch(Request(url))).status == 200
+        assert connections._session is None
+
+    with web_server(answers()) as server:
+        asyncio.run(ask_after_closing(server.url))
 
 
 _LIBRARIES: Final = {"aiohttp", "httpx2", "obstore", "requests", "urllib3", "urllib.request"}
