@@ -50,21 +50,23 @@ def need_anvil() -> None:
         pytest.skip(f"no anvil: {lack}")
 
 
-def command(kind: str, port: int) -> list[str]:
+def command(kind: str, port: int, block_ms: int = BLOCK_MS) -> list[str]:
     """Return the command that starts a chain."""
     if kind == DEVCHAIN:
-        options = ["--port", str(port), "--block-ms", str(BLOCK_MS)]
+        options = ["--port", str(port), "--block-ms", str(block_ms)]
         return [sys.executable, "-m", "quorumbook.contracts", "devchain", *options]
     need_anvil()
-    return anvil.command(port, BLOCK_MS, safe=4)
+    return anvil.command(port, block_ms, safe=4)
 
 
 @contextmanager
-def running(kind: str, *options: str) -> Iterator[str]:
+def running(kind: str, *options: str, block_ms: int = BLOCK_MS) -> Iterator[str]:
     """Run a chain, with more options for its command, and yield its URL."""
     port = free_base_port()
     # Discard the output: a chain that logs each request would block on a full pipe.
-    process = subprocess.Popen([*command(kind, port), *options], stdout=subprocess.DEVNULL)
+    process = subprocess.Popen(
+        [*command(kind, port, block_ms), *options], stdout=subprocess.DEVNULL
+    )
     url = f"http://127.0.0.1:{port}"
     if not options:
         _WITH_DEFAULTS.add(url)

@@ -45,8 +45,9 @@ VOLUNTEER = 0
 
 @pytest.fixture(scope="module")
 def anvil_url() -> Iterator[str]:
-    # With only its timer, anvil on a busy machine can stop mining.
-    with running("anvil", "--prune-history", "2000", "--mixed-mining") as url:
+    # With only its timer, anvil on a busy machine can stop mining. It also stops when a block
+    # takes longer than the timer allows.
+    with running("anvil", "--prune-history", "2000", "--mixed-mining", block_ms=200) as url:
         yield url
 
 
