@@ -237,6 +237,19 @@ async def test_moderator_who_corrects_a_winner_stops_the_lines_that_contradict_i
     assert (request.state, prices(world)[0], world.markets()[3].disputed) == ("done", 0, True)
 
 
+@in_world("match", rules=[10])
+async def test_corrected_winner_halts_a_reopened_line_and_a_repeated_one_changes_nothing(world):
+    await world.moderate("resolve", EVENT, winner=0)
+    await world.as_operators(lambda admin: admin.open_market(4))
+    reopened = world.markets()
+
+    await world.moderate("correct", EVENT, winner=0)
+    assert (world.markets(), reopened[4].state) == (reopened, OPEN)
+
+    await world.moderate("correct", EVENT, winner=2)
+    assert world.markets()[4].state == HALTED
+
+
 @in_world("match", protected=True)
 async def test_second_signature_is_refused_if_a_result_has_come_between(world):
     await take(world, "olga", results.plan_markets, ["#3"], ONE, WHY)

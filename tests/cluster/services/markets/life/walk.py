@@ -151,7 +151,8 @@ class Walk:
         if request.state == "done":
             prices = {n: ONE * (n == body["winner"]) for n in ([market] if is_part else pool)}
             self._promise({n: prices[n] for n in prices if before[n].state not in FINAL}, "winner")
-            self.is_match_over |= self.setup.kind in MATCHES and event == EVENT
+            # A repeated result sends nothing, so a line that operators have reopened stays open.
+            self.is_match_over |= self.setup.kind in MATCHES and event == EVENT and after != before
             self._require_one_score(before)
         else:
             require(after == before, "whole", f"{action} has failed: {request.reason}")
