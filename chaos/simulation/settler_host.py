@@ -49,11 +49,13 @@ class SimulatedBackups:
         world = self._world
         if self.progress().log_index == _ALL_ENTRIES:
             self._reached = BackupProgress(world.log.last_index, world.wall_ns(), "it is stalled")
-        self._stalled_until_ns = world.scheduler.now_ns + round(seconds * 1e9)
+        # By the wall clock, so that it ends if the world sleeps for a day. After so long an outage
+        # of the backups, a settler rightly signs without them.
+        self._stalled_until_ns = world.wall_ns() + round(seconds * 1e9)
 
     def progress(self) -> BackupProgress:
         """Return how far they reach."""
-        is_stalled = self._world.scheduler.now_ns < self._stalled_until_ns
+        is_stalled = self._world.wall_ns() < self._stalled_until_ns
         return self._reached if is_stalled else BackupProgress(_ALL_ENTRIES, self._world.wall_ns())
 
     def skipped_until_ns(self) -> int:
