@@ -13,7 +13,7 @@ import { isShutOut, isStranger, memberNotice, memberPages, membersOnlyView, visi
 import { moderatorPages } from './moderator/moderator-parts';
 import { minorLinks, navigationView } from './frame/navigation';
 import { historyNotice, logOut } from './frame/notices';
-import { bare, playCurrency, shortAddress } from './text/numbers';
+import { playCurrency, shortAddress, bareDown } from './text/numbers';
 import { lazyView, onDemand } from './parts/on-demand';
 import { joining, playNotice } from './play/play';
 import './portfolio/portfolio-page';
@@ -116,7 +116,7 @@ export class Page extends View {
       </button>`;
     const name = playCurrency && playCurrency.length <= SHORT_NAME ? playCurrency : msg('Cash');
     return html`<a class="cash" ?data-paid=${hasUnseenPayout()} href="/portfolio"
-        >${balances ? html`${name} <b>${bare(balances.cash)}</b>` : shortAddress(session.address)}</a
+        >${balances ? html`${name} <b>${bareDown(balances.cash)}</b>` : shortAddress(session.address)}</a
       >${exchange.status?.vault && !isFrozen() ? html`<deposit-button></deposit-button>` : ''}`;
   }
 

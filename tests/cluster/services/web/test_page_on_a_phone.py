@@ -173,8 +173,8 @@ def test_result_of_an_order_outlasts_its_period(phone: Visitor) -> None:
     buy(page)
     expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
     operate(venue, lambda admin: admin.close_market(market))
-    expect(page.locator(".ticket .answer")).to_contain_text("was for the period until")
-    expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
+    expect(page.locator(".outcome")).to_contain_text("cobalt 0?")
+    expect(page.locator(".notices")).to_contain_text("✓ Bought")
 
 
 def test_order_works_without_storage_with_a_wrong_clock_and_on_a_new_network(

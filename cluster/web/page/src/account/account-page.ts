@@ -105,7 +105,7 @@ export class StatementPanel extends ActingView {
 @customElement('break-panel')
 export class BreakPanel extends ActingView {
   @state() private asked = 0; // the end that waits for a confirmation
-  readonly #break = new Loading(() => get<Schemas['Break']>('/v1/break'));
+  readonly #break = new Loading(() => get('/v1/break'));
 
   protected override firstUpdated(): void {
     void this.#break.start();

@@ -43,7 +43,7 @@ export class ApiKeys extends ActingView {
   @state() private made?: Schemas['NewKey'];
   @state() private isFormOpen = false;
   @state() private isCopied = false;
-  readonly #keys = new Loading(() => get<Schemas['Keys']>(PATH));
+  readonly #keys = new Loading(() => get(PATH));
 
   protected override firstUpdated(): void {
     void this.#keys.start();
@@ -123,7 +123,7 @@ export class ApiKeys extends ActingView {
   async #make(): Promise<void> {
     const days = Number(this.field('key-days').value);
     try {
-      this.made = await post<Schemas['NewKey']>(PATH, {
+      this.made = await post(PATH, {
         label: this.field('key-label').value.trim(),
         scopes: this.field('key-trades').checked ? ['read', 'trade'] : ['read'],
         expires_at: days ? Math.round(now()) + days * DAY_MS : null,

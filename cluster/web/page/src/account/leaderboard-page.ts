@@ -2,7 +2,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, getShared, post, put, reason, remove } from '../state/api';
-import type { Leader, List, Schemas } from '../state/contract';
+import type { Leader, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { isStopped } from '../frame/access';
 import { askFirst } from '../parts/confirmation';
@@ -32,12 +32,12 @@ export class LeaderboardPage extends View {
   #seasons: Schemas['SeasonView'][] = [];
   #season?: number; // 0 is all time
   readonly #leaders = new Loading(async () => {
-    if (playCurrency) this.#seasons = (await getShared<Schemas['Seasons']>('/v1/play/seasons', 5)).data;
+    if (playCurrency) this.#seasons = (await getShared('/v1/play/seasons', 5)).data;
     const season = (this.#season ??= this.#seasons.find(({ ended_at: end }) => !end)?.id);
     const query = `sort=${this.sort}&limit=${SHOWN}${season ? `&season=${season}` : ''}`;
-    return getShared<List<Leader>>(`/v1/leaderboard?${query}`, this.#hasChanged && isInUse() ? 0 : 5);
+    return getShared(`/v1/leaderboard?${query}`, this.#hasChanged && isInUse() ? 0 : 5);
   });
-  readonly #own = new Loading(() => get<Schemas['Appearance']>(OWN));
+  readonly #own = new Loading(() => get(OWN));
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -26,7 +26,7 @@ const token = (): string => location.hash.match(/[0-9a-f]+/)?.[0] ?? '';
 /** Returns what the link offers, or why it does not work. */
 async function check(): Promise<Offer | string> {
   if (!token()) return '';
-  return post<Offer>('/v1/play/links/check', { link: token() }).catch((error) => {
+  return post('/v1/play/links/check', { link: token() }).catch((error) => {
     if (error instanceof Failure && error.status === 'rejected') return sentence(error.message);
     throw error;
   });

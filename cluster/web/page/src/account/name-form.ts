@@ -3,7 +3,6 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
 import { get, put } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { Loading } from '../parts/loading';
 import { withMarkup } from '../text/language';
 
@@ -13,7 +12,7 @@ const OWN = '/v1/leaderboard/me';
 @customElement('name-form')
 export class NameForm extends ActingView {
   @state() private saved: string | null = null;
-  readonly #own = new Loading(() => get<Schemas['Appearance']>(OWN));
+  readonly #own = new Loading(() => get(OWN));
 
   protected override firstUpdated(): void {
     void this.#own.start();
@@ -24,7 +23,7 @@ export class NameForm extends ActingView {
       return html`<p>${withMarkup(str`You are on the leaderboard as ${html`<bdi>${this.saved}</bdi>`}.`)}</p>`;
     if (this.#own.value?.name !== null) return '';
     const save = async (): Promise<void> => {
-      this.saved = (await put<Schemas['Appearance']>(OWN, { name: this.field('own-name').value })).name;
+      this.saved = (await put(OWN, { name: this.field('own-name').value })).name;
     };
     const keep = (event: Event): void => event.stopPropagation(); // the order has not changed
     return html`<label for="own-name" class="soft">${msg('Your name on the public leaderboard (optional)')}</label>

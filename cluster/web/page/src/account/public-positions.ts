@@ -3,7 +3,6 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { live } from 'lit/directives/live.js';
 import { get, put, reason } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { chainNotice } from '../money/chain-notice';
 import { Loading } from '../parts/loading';
@@ -19,7 +18,7 @@ export class PublicPositions extends View {
   /** What the box shows while the server is asked to store it. */
   @state() private asked?: boolean;
   #account?: number | null;
-  readonly #privacy = new Loading(() => get<Schemas['Privacy']>(PATH));
+  readonly #privacy = new Loading(() => get(PATH));
 
   protected override willUpdate(): void {
     const account = exchange.session?.account;
@@ -52,7 +51,7 @@ export class PublicPositions extends View {
     this.trouble = '';
     this.asked = isPublic;
     try {
-      this.#privacy.value = await put<Schemas['Privacy']>(PATH, { public_positions: isPublic });
+      this.#privacy.value = await put(PATH, { public_positions: isPublic });
     } catch (error) {
       this.trouble = sentence(reason(error));
       await this.#privacy.start(); // It may have been stored.

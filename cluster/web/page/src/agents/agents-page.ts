@@ -13,7 +13,7 @@ import { endApproval, loadApprovals } from '../wallet/approvals';
 import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { bars } from '../parts/loading';
-import { closing, dollars, gain, playCurrency, shares, when } from '../text/numbers';
+import { closing, dollars, gain, playCurrency, shares, when, dollarsDown } from '../text/numbers';
 import { sentence } from '../ticket/order-words';
 import { entitle } from '../frame/routes';
 import { View } from '../parts/view';
@@ -56,10 +56,7 @@ export class AgentsPage extends View {
       await loadApprovals();
       for (const agent of agents() ?? []) {
         if (!isRunning(agent) && this.#refusals.has(agent.slot)) continue;
-        this.#refusals.set(
-          agent.slot,
-          (await get<Schemas['RefusedAttempts']>(`/v1/approvals/${agent.slot}/refusals`)).data,
-        );
+        this.#refusals.set(agent.slot, (await get(`/v1/approvals/${agent.slot}/refusals`)).data);
       }
       this.outdated = '';
     } catch (error) {
@@ -140,9 +137,9 @@ export class AgentsPage extends View {
       </div>
       <dl class="totals">
         ${figure(msg('Result'), result.text, result.tone)}
-        ${runs ? figure(msg('Cash'), dollars(money.cash)) : figure(msg('Returned to you'), dollars(money.returned))}
-        ${figure(msg('In shares'), dollars(money.positions_value))}
-        ${runs ? figure(msg('Budget left'), dollars(agent.remaining)) : ''}
+        ${runs ? figure(msg('Cash'), dollarsDown(money.cash)) : figure(msg('Returned to you'), dollarsDown(money.returned))}
+        ${figure(msg('In shares'), dollarsDown(money.positions_value))}
+        ${runs ? figure(msg('Budget left'), dollarsDown(agent.remaining)) : ''}
       </dl>
       ${Number(money.shares_without_bid) ? html`<p>${msg(str`Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.`)}</p>` : ''}
       ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}

@@ -63,7 +63,7 @@ export const nameOf = (agent: Agent): string =>
 /** Gives an agent a new key, and revokes its others. In this order, as an approval ends with its last key. */
 export async function replaceKey(agent: Agent, name: string): Promise<NewKey> {
   const { slot } = agent;
-  const made = await post<Schemas['NewKey']>('/v1/api-keys', {
+  const made = await post('/v1/api-keys', {
     label: name,
     scopes: ['read', 'trade'],
     slot,

@@ -4,8 +4,11 @@ import { html, type TemplateResult } from 'lit';
 import { site } from '../frame/site';
 import { qrCode } from '../parts/qr-code';
 import type { Card, CardMarket, Outcome, Schemas } from '../state/contract';
-import { chanceOf, isOver, nameOf, sideName, timeWords, titleOf } from '../text/market-words';
-import { chance, date, volume } from '../text/numbers';
+import { isOver, nameOf, sideName, timeWords, titleOf, liveChance, hasOffers } from '../text/market-words';
+import { chance, date, volume, shortTime } from '../text/numbers';
+import { now } from '../state/clock';
+
+const DAY_MS = 86_400_000;
 
 interface Setting {
   link: string;
@@ -38,15 +41,18 @@ function answersOf(card: Card): Answer[] {
 
 /** The result, the proposed result or the chance; null if there is none. The two sides add up to 100%. */
 function shareOf({ market, outcome }: Answer): number | null {
-  const price = isOver(market) ? (market.result ?? market.proposal?.price) : chanceOf(market);
+  const price = isOver(market) ? (market.result ?? market.proposal?.price) : liveChance(market);
   if (!price) return null;
   const exact = Number(price);
   const yes = exact < 0.01 || exact > 0.99 ? exact : Math.round(100 * exact) / 100;
   return outcome === 'yes' ? yes : 1 - yes;
 }
 
+/** A day says nothing about a market that closes within it. */
+const closeWords = (time: number): string => (Math.abs(time - now()) < DAY_MS ? shortTime(time) : date(time));
+
 function stateWords(card: Card, markets: CardMarket[], isVoid: (market: CardMarket) => boolean): string {
-  if (!markets.length || !markets.every(isOver)) return timeWords(card, markets, date);
+  if (!markets.length || !markets.every(isOver)) return timeWords(card, markets, closeWords);
   if (markets.every(isVoid)) return msg('Cancelled');
   if (markets.every(({ result }) => result !== null)) return msg('Result');
   const proposal = markets.find((market) => market.result === null && market.proposal)?.proposal;
@@ -60,7 +66,8 @@ export function embedView({ card, play_currency: play, refunded }: Schemas['Embe
   const isVoid = ({ id, state }: CardMarket): boolean => state === 'voided' || refunded.includes(id);
   const row = (answer: Answer): TemplateResult => {
     const share = isVoid(answer.market) || answer.market.proposal?.cancels ? null : shareOf(answer);
-    const figure = answer.market.stage === 'out' ? msg('Out') : share === null ? '–' : chance(share);
+    const none = isOver(answer.market) || hasOffers(answer.market) ? '–' : msg('No offers');
+    const figure = answer.market.stage === 'out' ? msg('Out') : share === null ? none : chance(share);
     const hasWon = share === 1 && answer.market.result !== null;
     return html`<li class=${answer.look} .style=${`--share: ${100 * (share ?? 0)}%`}>
       <bdi>${hasWon ? '✓ ' : ''}${answer.name}</bdi><b>${figure}</b>
@@ -70,7 +77,7 @@ export function embedView({ card, play_currency: play, refunded }: Schemas['Embe
   const facts = [
     stateWords(card, markets, isVoid),
     others && msg(str`${others} more`),
-    play ? msg('Play money') : Number(card.volume) && msg(str`${volume(card.volume)} face value`),
+    play ? msg('Play money') : Number(card.volume) && msg(str`${volume(card.volume)} volume`),
   ];
   return html`<a
     class="embed"

@@ -6,7 +6,17 @@ import { elapsed, now as serverTime } from '../state/clock';
 import { coinChart } from './coin-chart';
 import type { Candle, Market } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { answerOf, chanceOf, changeView, hasClosed, isOver, sideName, nameOf } from '../text/market-words';
+import {
+  answerOf,
+  chanceOf,
+  changeView,
+  hasClosed,
+  isOver,
+  sideName,
+  nameOf,
+  liveChance,
+  noChanceWords,
+} from '../text/market-words';
 import { chance } from '../text/numbers';
 import { bars } from '../parts/loading';
 import '../parts/price-chart';
@@ -80,14 +90,14 @@ export class EventChart extends View {
 
   protected override render(): TemplateResult {
     const { chosen, markets } = this;
-    const price = chanceOf(chosen);
+    const price = liveChance(chosen);
     const now = isOver(chosen)
       ? html`<p class="now"><b>${answerOf(chosen)}</b></p>`
       : price
         ? html`<p class="now">
             ${withMarkup(str`${html`<b class="live">${chance(price)}</b>`} chance of ${sideName(chosen, 'yes')} ${chosen.series ? '' : changeView(chosen)}`)}
           </p>`
-        : html`<p class="now">${msg('No price yet')}</p>`;
+        : html`<p class="now">${noChanceWords(chosen)}</p>`;
     // In the order of their numbers, so that a line keeps its colour when chances or the choice change.
     const lines = this.#shown
       .sort((a, b) => a.id - b.id)
@@ -148,7 +158,7 @@ async function loadCandles(
   if (coarser && step >= coarser.step) return coarser;
   // The address has no present time, so that visitors share the answer.
   const query = `markets=${markets}&interval=${interval}&from=${from - (from % step)}${hasEnded ? `&to=${to}` : ''}`;
-  const { data } = await getShared<Pick<Candles, 'data'>>(`/v1/candles?${query}`, Math.min(30, seconds));
+  const { data } = await getShared(`/v1/candles?${query}`, Math.min(30, seconds));
   const first = Math.min(...Object.values(data).map((candles) => candles[0]?.[0] ?? Infinity));
   const found = { step, loadedAt: to, data };
   return first === Infinity ? found : loadCandles(markets, Math.max(from, first), to, hasEnded, found);

@@ -36,10 +36,9 @@ import { moderatorActions, questionHistory } from '../moderator/moderator-parts'
 import { closing, playCurrency, shares, shortTime } from '../text/numbers';
 import '../portfolio/open-orders';
 import './order-book';
-import '../ticket/order-ticket';
-import type { OrderTicket } from '../ticket/order-ticket';
+import { marketLeftOpen, type OrderTicket } from '../ticket/order-ticket';
 import { peopleView } from './question-people';
-import { entitle, eventPath, parameter, seriesPath } from '../frame/routes';
+import { entitle, eventPath, parameter, seriesPath, go } from '../frame/routes';
 import { loadSeries, periodView, resultLinks, seriesOf } from './series';
 import '../parts/share';
 import { draftOf, keepDraft } from '../state/storage';
@@ -73,6 +72,8 @@ export class EventPage extends View {
   #hasEdited = false;
   #readAt = 0;
   #linkedLine?: number;
+  /** The address has named a market that this event does not have. */
+  #isLinkWrong = false;
   readonly #event = new Loading(() => this.#load());
   readonly #reload = (): void => {
     this.#hasEdited = true;
@@ -96,6 +97,7 @@ export class EventPage extends View {
   protected override willUpdate(changes: PropertyValues<this>): void {
     if (!changes.has('slug')) return this.#moveOn();
     this.#event.value = this.#linkedLine = undefined;
+    this.#isLinkWrong = false;
     this.#outcome = (parameter('side') || this.#draft?.outcome) === 'no' ? 'no' : 'yes';
     void this.#event.start();
   }
@@ -106,32 +108,49 @@ export class EventPage extends View {
     return [0, draft?.market].includes(Number(parameter('market'))) ? draft : undefined;
   }
 
-  /** Shows the newest that is known of a series, which may be its next period. */
+  /** Shows the newest that is known of a series. It moves on to the next period only if no ticket is in use. */
   #moveOn(): void {
     const shown = this.#event.value;
     const current = shown && this.follows && seriesOf(this.slug)?.current;
-    if (!current) return;
+    if (!current || !this.isConnected) return;
+    const isEnding = current.id !== shown.id || current.markets.every(({ result }) => result !== null);
+    if (isEnding && this.querySelector<OrderTicket>('order-ticket')?.isInUse)
+      return go(eventPath(shown.slug, { market: this.#chosen }), true);
     this.#event.value = current;
-    if (current.id === shown.id) return;
-    const next = current.markets[shown.markets.findIndex(({ id }) => id === this.#chosen)] ?? current.markets[0];
+    const [next] = current.id === shown.id ? [] : leadingFirst(current.markets);
     if (next) this.#choose(next.id);
   }
 
   async #fetch(): Promise<Event> {
     this.#readAt = elapsed();
     const isEditor = (this.#hasEdited && isInUse()) || exchange.session?.scopes.includes('operator'); // who must see what was just saved
-    if (this.follows) return (await loadSeries(this.slug, isEditor ? 0 : 1)).current;
+    if (this.follows) return this.#period(isEditor ? 0 : 1);
     const event = await this.#read(isEditor ? 0 : 2);
     // A link to a new market must not open another one.
     const named = Number(parameter('market'));
     return named && !allMarkets(event).some(({ id }) => id === named) ? this.#read(0) : event;
   }
 
+  /** The present period, unless a link or a ticket that was left open names a market of another one. */
+  async #period(seconds: number): Promise<Event> {
+    const { current } = await loadSeries(this.slug, seconds);
+    if (this.#event.value) return this.#event.value.id === current.id ? current : this.#event.value;
+    const named = Number(parameter('market')) || marketLeftOpen();
+    if (!named || current.markets.some(({ id }) => id === named)) return current;
+    const [market] = (await getShared(`/v1/markets?ids=${named}`, 0)).data;
+    if (market?.series?.name !== this.slug || !this.isConnected) return current;
+    go(
+      `/events/${market.event}?${new URLSearchParams({ ...Object.fromEntries(new URLSearchParams(location.search)), market: String(named) })}`,
+      true,
+    );
+    return current;
+  }
+
   /** The lines of a match have an event of their own, and are shown on the match's page. */
   async #read(seconds: number): Promise<Event> {
-    const event = await getShared<Event>(`/v1/events/${encodeURIComponent(this.slug)}`, seconds);
+    const event = await getShared(`/v1/events/${encodeURIComponent(this.slug)}`, seconds);
     if (!event.match_event) return event;
-    const match = await getShared<Event>(`/v1/events/${event.match_event}`, seconds);
+    const match = await getShared(`/v1/events/${event.match_event}`, seconds);
     this.#linkedLine = event.markets[0]?.id;
     return match.lines.length ? match : event;
   }
@@ -155,6 +174,7 @@ export class EventPage extends View {
       : Number(parameter('market')) || this.#draft?.market || this.#linkedLine;
     const named = namedIn(event);
     const first = [...named, ...event.lines].find(({ id }) => id === wanted) ?? leadingFirst(named)[0];
+    this.#isLinkWrong ||= Boolean(parameter('market')) && first?.id !== Number(parameter('market'));
     if (first && this.isConnected) this.#choose(first.id);
     return event;
   }
@@ -187,7 +207,7 @@ export class EventPage extends View {
     const address = new URL(location.href);
     for (const name of ['market', 'side', 'deal', 'amount']) address.searchParams.delete(name); // the drafts have them now
     replaceAddress(address);
-    void ticket.updateComplete.then(() => ticket.open(side, spend));
+    if (!this.#isLinkWrong) void ticket.updateComplete.then(() => ticket.open(side, spend));
   }
 
   #view(event: Event): TemplateResult {
@@ -202,7 +222,7 @@ export class EventPage extends View {
     const beside = market.line ? [market] : markets; // A line is a bet of its own.
     const isOperator = exchange.session?.scopes.includes('operator');
     const series = event.series ? seriesOf(event.series.name) : undefined;
-    // The ticket stays while a series changes periods, with what was written into it.
+    // A ticket stays while a series changes periods. `#moveOn` then asks it whether it is in use.
     const isDone = isOver(market) && !(this.follows && market.result === null);
     const ticket = html`<order-ticket
       .market=${market}
@@ -214,6 +234,7 @@ export class EventPage extends View {
     const editor = html`<catalogue-editor .about=${event} .market=${market} @saved=${this.#reload}></catalogue-editor>`;
     return html`<div class="split">
         <div>
+          ${this.#isLinkWrong ? html`<p class="warning" role="alert">${msg('The bet in this link does not exist.')}</p>` : ''}
           ${this.#heading(event, markets, market)} ${event.series ? periodPanel(event, market, series) : ''}
           ${results ? this.#match(event, results, lines) : ''} ${isLadder(markets) ? this.#ladder(markets) : ''}
           <event-chart .markets=${beside} .chosen=${market}></event-chart>
@@ -245,7 +266,7 @@ export class EventPage extends View {
       event.series && localTitle(event.name, event.series) !== event.name ? shortTime : closing,
     );
     const chosen = {
-      ...(allMarkets(event).length > 1 && { market: market.id }),
+      ...((allMarkets(event).length > 1 || (this.follows && this.#outcome === 'no')) && { market: market.id }),
       ...(this.#outcome === 'no' && !isOver(market) && { side: 'no' }),
     };
     const facts = [category, subtitleOf(event), time, peopleView(event) ?? tradedIn(markets)].filter(Boolean);
@@ -326,6 +347,7 @@ export class EventPage extends View {
   }
 
   #trade(market: number, outcome: Outcome, side: 'buy' | 'sell'): void {
+    this.#isLinkWrong = false;
     this.#choose(market, outcome);
     void this.updateComplete.then(() => this.querySelector<OrderTicket>('order-ticket')?.open(side));
   }

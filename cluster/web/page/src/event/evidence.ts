@@ -6,6 +6,7 @@ import { sideName } from '../text/market-words';
 import { dollars, figure } from '../text/numbers';
 import { visible } from '../text/visible-text';
 import { outcomeWords } from '../text/generated';
+import { linkedText } from '../text/linked-text';
 
 /** What resolvers write, in the order in which people read it. */
 const NAMES: Record<string, string> = {
@@ -58,10 +59,10 @@ export function evidenceView(market: Market): TemplateResult | string {
             ${rows.map(
               ([key, name]) =>
                 html`<dt>${key === 'result' ? pays : name}</dt>
-                  <dd>${write(key, fields.get(key)!)}</dd>`,
+                  <dd>${linkedText(write(key, fields.get(key)!))}</dd>`,
             )}
           </dl>`
-        : html`<p class="text">${evidence.text}</p>`
+        : html`<p class="text">${linkedText(evidence.text)}</p>`
     }
     <details class="changes">
       <summary>${msg('Check it yourself')}</summary>

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { betName, isOver, nameOf, sideName } from '../text/market-words';
-import { dollars, shares } from '../text/numbers';
+import { dollars, shares, dollarsDown } from '../text/numbers';
 import { LOT } from '../ticket/order-draft';
 import { saleOf } from '../ticket/estimate';
 import { averageOdds } from '../text/odds';
@@ -15,7 +15,7 @@ function saleView(market: Market, outcome: Outcome, held: number): TemplateResul
   if (sold < LOT / 2) return html`<small>${msg('Nobody buys at the moment')}</small>`;
   const words =
     held - sold < LOT / 2 ? msg('if you sell now') : msg(str`for the ${shares(sold)} that you can sell now`);
-  return html`<b class="live">${dollars(total)}</b><br />
+  return html`<b class="live">${dollarsDown(total)}</b><br />
     <small>${words}${market.fee.taker_bps ? msg(', after the fee') : ''}</small>`;
 }
 

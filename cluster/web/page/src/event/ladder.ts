@@ -2,8 +2,8 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
-import { livePriceOf } from '../state/live-prices';
-import { answerOf, chanceOf, isOver, nameOf, priceText, sideName } from '../text/market-words';
+import { livePriceOf, liveFigure } from '../state/live-prices';
+import { answerOf, isOver, nameOf, priceText, sideName, liveChance, hasOffers } from '../text/market-words';
 import { chance, figure } from '../text/numbers';
 import { priceLabel } from './series';
 
@@ -25,9 +25,7 @@ export function ladderView(markets: Market[], { chosen, choose, buy }: Actions):
   const price = markets.every(isOver) ? undefined : livePriceOf(markets[0]!.series!.name);
   const hasRanges = Boolean(markets[0]!.range);
   const reached = price && rows.find((market) => floorOf(market) <= Number(price.value));
-  const now = price
-    ? html`<p class="price-now">${priceLabel(price)} <b class="live">${figure(price.value)}</b></p>`
-    : '';
+  const now = price ? html`<p class="price-now">${priceLabel(price)} <b class="live">${liveFigure(price)}</b></p>` : '';
   const button = (market: Market, outcome: Outcome): TemplateResult =>
     html`<button
       class="button ${outcome}"
@@ -44,7 +42,7 @@ export function ladderView(markets: Market[], { chosen, choose, buy }: Actions):
       <button class="plain" aria-pressed=${market.id === chosen} @click=${() => choose(market.id)}>
         <b>${name}</b>
         <small class="live"
-          >${isOver(market) ? answerOf(market) : chanceOf(market) ? chance(chanceOf(market)!) : ''}</small
+          >${isOver(market) ? answerOf(market) : liveChance(market) ? chance(liveChance(market)!) : hasOffers(market) ? '' : msg('No offers')}</small
         >
       </button>
       ${isOver(market) ? '' : html`<div class="picks">${button(market, 'yes')}${button(market, 'no')}</div>`}

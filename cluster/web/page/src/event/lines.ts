@@ -1,8 +1,9 @@
 // The lines of a match. Each is a row with two buttons.
 import { html, type TemplateResult } from 'lit';
 import type { CardMarket } from '../state/contract';
-import { answerOf, isOver, nameOf, sideName } from '../text/market-words';
+import { answerOf, isOver, nameOf, sideName, hasOffers } from '../text/market-words';
 import type { MatchResult } from './match';
+import { msg } from '@lit/localize';
 
 /** `button` draws one side, as it does for the match's winner. */
 export function linesView(
@@ -19,7 +20,7 @@ export function linesView(
     ${lines.map(
       (market) =>
         html`<li>
-          <small>${nameOf(market)}</small>
+          <small>${nameOf(market)}${isOver(market) || hasOffers(market) ? '' : ` · ${msg('No offers')}`}</small>
           ${isOver(market) ? html`<p>${ended(market)}</p>` : html`<div class="picks">${sides(market)}</div>`}
         </li>`,
     )}

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { ascending, getShared } from '../state/api';
 import { elapsed } from '../state/clock';
-import type { Card, List, Schemas } from '../state/contract';
+import type { Card, Schemas } from '../state/contract';
 import { count, playCurrency } from '../text/numbers';
 import { redraw } from '../parts/view';
 import { personName } from '../text/people';
@@ -19,7 +19,7 @@ const wanted: number[] = [];
 async function load(): Promise<void> {
   const events = ascending(wanted.splice(0, AT_ONCE));
   if (wanted.length) setTimeout(load);
-  const found = await getShared<List<People>>(`/v1/play/questions?events=${events}`, 5).catch(() => undefined);
+  const found = await getShared(`/v1/play/questions?events=${events}`, 5).catch(() => undefined);
   for (const one of found?.data ?? []) known.set(one.event, one);
   redraw();
 }

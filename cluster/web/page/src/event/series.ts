@@ -5,7 +5,7 @@ import { getShared } from '../state/api';
 import { elapsed, now as serverTime } from '../state/clock';
 import type { Card, CardMarket, LivePrice, PastPeriod, Series } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { livePriceOf } from '../state/live-prices';
+import { livePriceOf, liveFigure } from '../state/live-prices';
 import { isOver, sideName } from '../text/market-words';
 import { duration, figure, shortTime } from '../text/numbers';
 import { eventPath } from '../frame/routes';
@@ -20,7 +20,7 @@ export async function loadSeries(name: string, seconds = 1): Promise<Series> {
   const entry = known.get(name) ?? { askedAt: 0, waits: false };
   known.set(name, Object.assign(entry, { askedAt: elapsed(), waits: true }));
   try {
-    return (entry.series = await getShared<Series>(`/v1/series/${encodeURIComponent(name)}`, seconds));
+    return (entry.series = await getShared(`/v1/series/${encodeURIComponent(name)}`, seconds));
   } finally {
     entry.waits = false;
     redraw();
@@ -82,7 +82,7 @@ function priceView(price: LivePrice | undefined, toBeat: string | null, start: n
   return html`<div>
     <dt>${priceLabel(price)}</dt>
     <dd class="live ${tone}">
-      ${figure(price.value)}
+      ${liveFigure(price)}
       <small
         >${lead === undefined ? '\u00a0' : `${sign} ${figure(Math.abs(lead).toFixed(Math.min(places, 12)))}`}</small
       >

@@ -3,7 +3,6 @@ import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { Failure, get, post, reason } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { Loading } from '../parts/loading';
 import { redrawNow, View } from '../parts/view';
@@ -59,7 +58,7 @@ export class AccessNotice extends View {
 
   #ask(): void {
     const mine = ++this.#latest;
-    get<Schemas['Standing']>('/v1/access').then(
+    get('/v1/access').then(
       ({ code }) => {
         if (mine !== this.#latest) return;
         standing = code;
@@ -85,7 +84,7 @@ export class TermsDialog extends View {
   @state() private trouble = '';
   closed: (isAccepted: boolean) => void = () => undefined;
   #isAccepted = false;
-  readonly #terms = new Loading(() => get<Schemas['TermsOfUse']>('/v1/terms'));
+  readonly #terms = new Loading(() => get('/v1/terms'));
 
   protected override firstUpdated(): void {
     this.querySelector('dialog')!.showModal();

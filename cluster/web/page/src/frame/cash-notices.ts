@@ -8,7 +8,7 @@ import type { AccountEvent } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { isRefunded } from '../state/refunds';
 import { parlayResult, payoutWords, sideName, winnerOf } from '../text/market-words';
-import { dollars, playCurrency, shares } from '../text/numbers';
+import { playCurrency, shares, dollarsDown } from '../text/numbers';
 import { odds } from '../text/odds';
 import { legsView, questionLink } from '../text/result-words';
 import { isCancellationShown, type LastVisit, noteShown } from './last-visit';
@@ -85,12 +85,12 @@ function showFill(fill: Extract<AccountEvent, { kind: 'order_filled' }>): void {
 /** The money panel tells of the deposits that it has made, and `last-visit` of play money. */
 function arrivalWords(event: AccountEvent): string {
   if (event.kind === 'transfer' && Number(event.amount) > 0)
-    return msg(str`${dollars(event.amount)} came back from your agent.`);
+    return msg(str`${dollarsDown(event.amount)} came back from your agent.`);
   if (playCurrency) return '';
   if (event.kind === 'withdrawal' && event.state === 'rejected')
-    return msg(str`Your withdrawal of ${dollars(event.amount)} came back into your cash.`);
+    return msg(str`Your withdrawal of ${dollarsDown(event.amount)} came back into your cash.`);
   return event.kind === 'deposited' && !pendingDeposits() && !document.querySelector('money-panel')
-    ? msg(str`${dollars(event.amount)} was added to your cash.`)
+    ? msg(str`${dollarsDown(event.amount)} was added to your cash.`)
     : '';
 }
 

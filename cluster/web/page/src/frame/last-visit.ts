@@ -6,7 +6,7 @@ import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
 import { loadCancellations, paymentsOf } from '../state/cancellations';
 import { now } from '../state/clock';
-import type { Activity, List } from '../state/contract';
+import type { Activity } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
 import { answerOf, parlayResult, payoutWords, winWords } from '../text/market-words';
 import { dollars, playCurrency } from '../text/numbers';
@@ -58,7 +58,7 @@ async function newEntries(kind: EntryKind): Promise<Activity[]> {
   const [found, limit]: [Activity[], number] = [[], stored[fromName(kind)] ? MOST_READ : 1];
   let cursor = '';
   for (let pages = 0; pages < MOST_PAGES && found.length < limit; pages++) {
-    const page = await get<List<Activity>>(`/v1/activity?kind=${kind}&limit=${limit}&from=${since(kind)}${cursor}`);
+    const page = await get(`/v1/activity?kind=${kind}&limit=${limit}&from=${since(kind)}${cursor}`);
     found.push(...page.data);
     if (!page.next_cursor) break;
     cursor = `&cursor=${encodeURIComponent(page.next_cursor)}`;

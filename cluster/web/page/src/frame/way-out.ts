@@ -4,7 +4,6 @@ import { html, type TemplateResult } from 'lit';
 import { redraw } from '../parts/view';
 import { getShared } from '../state/api';
 import { isInUse } from '../state/attention';
-import type { Status } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { language } from '../text/language';
 import { shortTime } from '../text/numbers';
@@ -18,7 +17,7 @@ const EVERY_MS = 30_000;
 // The stream does not report what the chain says, or when a restored history is back.
 setInterval(async () => {
   if (!exchange.status?.vault || !isInUse()) return;
-  const status = await getShared<Status>('/v1/status', 5).catch(() => undefined);
+  const status = await getShared('/v1/status', 5).catch(() => undefined);
   if (!status?.vault) return;
   const { late_since, frozen_at, last_batch_at, successor } = status.vault;
   Object.assign(exchange.status.vault, { late_since, frozen_at, last_batch_at, successor });

@@ -21,7 +21,7 @@ export async function loadCards(query: string, from: string | null = null, lacks
   const match = hasWords && !lacksWords ? '&match=all' : '';
   for (let requests = 0; requests < MOST_REQUESTS; requests++) {
     const cursor = found.next_cursor ? `&cursor=${encodeURIComponent(found.next_cursor)}` : '';
-    Object.assign(found, await getShared<List<Card>>(`/v1/cards?${query}${match}${cursor}`, 5));
+    Object.assign(found, await getShared(`/v1/cards?${query}${match}${cursor}`, 5));
     if (found.data.length || !found.next_cursor) break;
   }
   return match && !from && !found.data.length ? loadCards(query, null, true) : found;

@@ -7,7 +7,6 @@ import { leaderOf } from '../event/event-result';
 import { exchange } from '../state/exchange';
 import {
   answerOf,
-  chanceOf,
   changeView,
   isCancelled,
   isOver,
@@ -19,6 +18,8 @@ import {
   titleOf,
   winnerOf,
   nameOf,
+  liveChance,
+  noChanceWords,
 } from '../text/market-words';
 import { type MatchResult, resultsOf, scoreboard } from '../event/match';
 import { chance, date, volume } from '../text/numbers';
@@ -61,7 +62,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
     ${results ? matchView(event, results, path) : event.markets.length === 1 ? oneAnswer(shown[0]!, path, Boolean(name)) : severalAnswers(shown, path)}
     <footer>
       <span
-        >${peopleView(event) ?? msg(str`${volume(traded)} face value`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
+        >${peopleView(event) ?? msg(str`${volume(traded)} volume`)}${others ? ` · ${msg(str`${others} more`)}` : ''}</span
       >
       ${name ? resultSigns(series?.past ?? [], RESULTS_SHOWN, shown[0]) : html`<span>${results ? categoryName(event.category) : timeWords(event, shown, date)}</span>`}
     </footer>
@@ -69,7 +70,7 @@ export function cardView(listed: Card, follows: boolean): TemplateResult {
 }
 
 const chanceText = (market: CardMarket): string => {
-  const price = chanceOf(market);
+  const price = liveChance(market);
   return price ? chance(price) : '–';
 };
 
@@ -94,15 +95,15 @@ function matchView(event: Card, results: MatchResult[], path: Path): TemplateRes
 function oneAnswer(market: CardMarket, path: Path, drawsCoin: boolean): TemplateResult {
   if (isOver(market)) return html`${sparkline([market])}${resultView(market, `${msg('Result:')} `)}`;
   const button = (outcome: Outcome): TemplateResult =>
-    html`<a class="button ${outcome}" href=${path({ side: outcome })}
+    html`<a class="button ${outcome}" href=${path({ ...(drawsCoin && { market: market.id }), side: outcome })}
       >${sideName(market, outcome)} <b class="live">${priceText(market, outcome)}</b></a
     >`;
   const isNamed = market.up_or_down || market.sides?.length;
-  const words = chanceOf(market)
+  const words = liveChance(market)
     ? isNamed
       ? msg(str`chance of ${sideName(market, 'yes')}`)
       : (!market.series && changeView(market)) || msg('chance')
-    : msg('No price yet');
+    : noChanceWords(market);
   return html`<div class="trend">
       <p><b class="live">${chanceText(market)}</b><small>${words}</small></p>
       ${drawsCoin ? coinSparkline(market) : sparkline([market])}

@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { getShared } from '../state/api';
-import type { Card, Schemas } from '../state/contract';
+import type { Card } from '../state/contract';
 import { cardView } from './event-card';
 import { Loading } from '../parts/loading';
 import { moderatorBar } from '../moderator/moderator-parts';
@@ -49,7 +49,7 @@ export class EventList extends View {
   #hasNews = false;
   #visit = currentVisit();
   readonly #list = new CardList(queryOf, keyOf);
-  readonly #categories = new Loading(async () => (await getShared<Schemas['Categories']>('/v1/categories', 30)).data);
+  readonly #categories = new Loading(async () => (await getShared('/v1/categories', 30)).data);
   readonly #open = (): void => {
     if (!['events', 'search'].includes(parts()[0] ?? 'events') || parts()[1]) return; // another page takes over
     if (this.#visit !== currentVisit()) this.#showSearch();

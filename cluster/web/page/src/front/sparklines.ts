@@ -1,7 +1,7 @@
 // The small charts of cards. They come after the cards, in one request, and may be missing.
 import { html, svg, type TemplateResult } from 'lit';
 import { ascending, getShared } from '../state/api';
-import type { CardMarket, Schemas } from '../state/contract';
+import type { CardMarket } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { courseOf } from '../state/live-prices';
 import { chanceOf, isOver } from '../text/market-words';
@@ -35,7 +35,7 @@ async function load(): Promise<void> {
   const seconds = Math.ceil(keptMs / 2_000);
   keptMs = KEPT_MS;
   if (wanted.length) setTimeout(load);
-  const { data } = await getShared<Schemas['Sparklines']>(`/v1/sparklines?markets=${markets}`, seconds).catch(() => ({
+  const { data } = await getShared(`/v1/sparklines?markets=${markets}`, seconds).catch(() => ({
     data: {},
   }));
   for (const [market, prices] of Object.entries(data))

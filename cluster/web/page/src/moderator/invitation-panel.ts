@@ -7,7 +7,7 @@ import { Loading } from '../parts/loading';
 import '../parts/one-time-link';
 import { PagedList } from '../parts/paged-list';
 import { get, post, put } from '../state/api';
-import type { PlayTerms, Schemas } from '../state/contract';
+import type { Schemas } from '../state/contract';
 import { count, shortTime } from '../text/numbers';
 
 type Invitation = Schemas['InvitationView'];
@@ -29,7 +29,7 @@ const TO_EVERYBODY = {
 export class InvitationPanel extends ActingView {
   @property({ attribute: false }) isFounder = false;
   @state() private link?: Schemas['NewLink'];
-  readonly #terms = new Loading(() => get<PlayTerms>('/v1/play'));
+  readonly #terms = new Loading(() => get('/v1/play'));
   readonly #invitations = new PagedList<Invitation>((query) => get(`${PATH}?limit=${PAGE}&${query}`));
 
   protected override firstUpdated(): void {

@@ -43,11 +43,15 @@ export const partnerView = ({ name, partner, percent }: Partner): TemplateResult
  * Sends a request for the granter. Returns `done`, or that it waits. The tab keeps the key of a request without a clear
  * answer. Another tap repeats it, also after a reload, so that nothing runs twice.
  */
-export async function sendOnce(path: string, body: object, done: string): Promise<string> {
+export async function sendOnce(
+  path: `/v1/moderation/members/${number}` | '/v1/moderation/seasons' | `/v1/moderation/requests/${string}/take-back`,
+  body: object,
+  done: string,
+): Promise<string> {
   const request = `request ${path} ${JSON.stringify(body)}`;
   const key = draftOf<{ key: string }>(request)?.key ?? newKey();
   keepDraft(request, { key });
-  const answer = await post<Schemas['ModerationRequest']>(path, body, key).catch((error) => {
+  const answer = await post(path, body, key).catch((error) => {
     if (error instanceof Failure && error.code === 'request_failed') keepDraft(request);
     throw error;
   });

@@ -5,7 +5,7 @@ import { ActingView } from '../parts/acting-view';
 import { askFirst } from '../parts/confirmation';
 import './invitation-panel';
 import { get } from '../state/api';
-import type { List, Schemas } from '../state/contract';
+import type { List } from '../state/contract';
 import { Loading } from '../parts/loading';
 import { type Member, MemberDialog, nameOf, partnerView, sendOnce } from './member-dialog';
 import { bare, gain } from '../text/numbers';
@@ -25,8 +25,8 @@ export class MembersPage extends View {
   #cursors: string[] = []; // of the pages up to this one
   #typing?: ReturnType<typeof setTimeout>;
   #timer?: ReturnType<typeof setInterval>;
-  readonly #partners = new Loading(() => get<Schemas['TradingPartners']>(`/v1/moderation/partners?${this.#query}`));
-  readonly #members = new Loading(() => get<List<Member>>(`/v1/moderation/members?${this.#query}`));
+  readonly #partners = new Loading(() => get(`/v1/moderation/partners?${this.#query}`));
+  readonly #members = new Loading(() => get(`/v1/moderation/members?${this.#query}`));
 
   get #query(): string {
     return `search=${encodeURIComponent(this.#search)}${this.#cursors.length ? `&cursor=${this.#cursors.at(-1)}` : ''}`;

@@ -26,7 +26,7 @@ const PAGE = 20;
 
 /** The questions whose betting has ended and that have no valid result yet, the oldest first. */
 async function awaitingResult(): Promise<Card[]> {
-  const { data } = await getPages<Happening>('/v1/events?state=closed&periods=current&sort=closing&limit=100');
+  const { data } = await getPages('/v1/events?state=closed&periods=current&sort=closing&limit=100');
   return data.filter(
     ({ series, markets, lines }) =>
       !series &&
@@ -50,7 +50,7 @@ export class NewQuestion extends View {
   /** The event to ask again, or 0. */
   @property({ attribute: false }) like = 0;
   readonly #earlier = new Loading(async () => {
-    const event = await get<Happening>(`/v1/events/${this.like}`);
+    const event = await get(`/v1/events/${this.like}`);
     const part = event.markets.find(({ id }) => id === Number(parameter('market')));
     return part ? { ...event, name: part.name, markets: [part] } : event;
   });
@@ -83,7 +83,7 @@ export class ModeratorOverview extends View {
     if (this.filter) query.set('action', this.filter);
     return get(`/v1/moderation/requests?${query}`);
   });
-  readonly #webhook = new Loading(() => get<Schemas['WebhookView']>(WEBHOOK));
+  readonly #webhook = new Loading(() => get(WEBHOOK));
   #timer?: ReturnType<typeof setInterval>;
 
   override connectedCallback(): void {

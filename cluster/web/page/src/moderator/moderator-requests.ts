@@ -51,19 +51,22 @@ export class Sender {
   key = newKey();
 
   /** Returns the request once the granter has taken it; nothing after a failure, which `note` explains. */
-  async send(path: string, body: object): Promise<Request | undefined> {
+  async send(
+    path: '' | `/${number}/${'edit' | 'close' | 'resolve' | 'correct' | 'cancel'}`,
+    body: object,
+  ): Promise<Request | undefined> {
     if (this.isBusy) return;
     this.#show('', true);
     let request: Request;
     try {
-      request = await post<Request>(`/v1/moderation/questions${path}`, body, this.key);
+      request = await post(`/v1/moderation/questions${path}`, body, this.key);
     } catch (error) {
       return void this.#fail(error);
     }
     while (request.state === 'waiting' && !request.summary) {
       this.#show('Saved. It happens as soon as the exchange is ready. You need not send it again.', true);
       await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
-      request = await get<Request>(`/v1/moderation/requests/${request.id}`).catch(() => request);
+      request = await get(`/v1/moderation/requests/${request.id}`).catch(() => request);
     }
     this.key = newKey(); // only now, because a reload during the wait restores the draft
     this.#show(request.state === 'failed' ? sentence(request.reason) : '');
@@ -88,7 +91,7 @@ export const sentence = (text: string): string =>
   text.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, '.');
 
 export const requestsOf = async (event: number): Promise<Request[]> =>
-  (await get<Schemas['ModerationRequests']>(`/v1/moderation/requests?event=${event}`)).data;
+  (await get(`/v1/moderation/requests?event=${event}`)).data;
 
 function objectOf({ member, title, subject }: Request): string {
   if (title) return `"${title}"`;

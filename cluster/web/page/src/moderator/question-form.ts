@@ -3,7 +3,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { get, post, reason } from '../state/api';
 import { now } from '../state/clock';
-import type { Event as Happening, Schemas } from '../state/contract';
+import type { Event as Happening } from '../state/contract';
 import { isOver, titleOf } from '../text/market-words';
 import { Sender, sentence } from './moderator-requests';
 import { count, playCurrency, read } from '../text/numbers';
@@ -57,7 +57,7 @@ export class QuestionForm extends View {
   override connectedCallback(): void {
     super.connectedCallback();
     if (this.edits) return;
-    get<Schemas['Limits']>('/v1/limits').then(
+    get('/v1/limits').then(
       ({ exchange }) => (this.leastWindow = exchange.challenge_seconds ?? 0),
       () => {}, // the server then refuses a window that is too short, and names the least
     );
@@ -238,7 +238,7 @@ export class QuestionForm extends View {
     [this.isUploading, this.pictureNote] = [true, 'Sending the picture…'];
     try {
       const content = await shrunk(field.files[0]);
-      this.picture = (await post<Schemas['StoredPicture']>('/v1/moderation/pictures', { content })).picture;
+      this.picture = (await post('/v1/moderation/pictures', { content })).picture;
       this.pictureNote = '';
       this.#keep();
     } catch (error) {

@@ -191,7 +191,7 @@ export class QuestionTools extends View {
       ...(this.winner && { winner: Number(this.winner), evidence }),
     };
     const sender = this.#sender;
-    const request = await sender.send(`/${this.about.id}/${this.action}`, body);
+    const request = await sender.send(`/${this.about.id}/${this.action!}`, body);
     if (request && sender === this.#sender) this.#done();
     else this.#reload();
   };

@@ -2,7 +2,7 @@
 import { msg, str } from '@lit/localize';
 import { exchange } from '../state/exchange';
 import { listIn, stored } from '../state/storage';
-import { dollars } from '../text/numbers';
+import { dollarsDown } from '../text/numbers';
 import { currentWallet } from '../wallet/wallet';
 import type { Payment } from './relays';
 import { areOnChain, noteBooked, unbooked, unconfirmed } from './transfers';
@@ -23,5 +23,5 @@ export async function noteArrivals(booked: number): Promise<string> {
   const isSure = wallet && (await areOnChain(wallet, booked));
   const sum = noteBooked(booked);
   if (!sum) return ''; // another part of the page was faster
-  return isSure ? msg(str`${dollars(sum)} is in your cash.`) : unconfirmed(dollars(sum));
+  return isSure ? msg(str`${dollarsDown(sum)} is in your cash.`) : unconfirmed(dollarsDown(sum));
 }

@@ -5,7 +5,6 @@ import { moreNotices } from '../frame/notices';
 import { onDemand } from '../parts/on-demand';
 import { redrawNow, View } from '../parts/view';
 import { get } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { onWake } from '../state/resuming';
 import { dollars } from '../text/numbers';
@@ -40,7 +39,7 @@ async function look(): Promise<void> {
     if (relays.lastNews()) tell(relays.lastNews());
   }
   if (pendingDeposits() && !relayedDeposits().length)
-    tell((await noteArrivals((await get<Schemas['WalletView']>('/v1/wallet')).booked_entry)) || news);
+    tell((await noteArrivals((await get('/v1/wallet')).booked_entry)) || news);
 }
 
 /** In the header: opens the deposit form over any page, and shows the deposits that are on their way. */

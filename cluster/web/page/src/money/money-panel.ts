@@ -4,11 +4,22 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { get } from '../state/api';
 import { loadApprovals } from '../wallet/approvals';
 import { elapsed } from '../state/clock';
-import type { Market, Schemas, Withdrawal } from '../state/contract';
+import type { Market, Withdrawal } from '../state/contract';
 import { chainNotice } from './chain-notice';
 import { exchange } from '../state/exchange';
 import { codeOf, networkName } from '../wallet/network';
-import { amountHint, decimal, dollars, read, shares, shortAddress, typed, wholeCents, withRest } from '../text/numbers';
+import {
+  amountHint,
+  decimal,
+  dollars,
+  read,
+  shares,
+  shortAddress,
+  typed,
+  wholeCents,
+  withRest,
+  dollarsDown,
+} from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { tabs } from '../parts/tabs';
 import { redrawNow, View } from '../parts/view';
@@ -168,7 +179,7 @@ export class MoneyPanel extends View {
     const isWanted = lacksBalance || unbooked().length;
     if (!isWanted || this.works || document.hidden || elapsed() < this.#serverDue) return;
     this.#serverDue = elapsed() + Math.min(SERVER_EVERY_MS + 1_000 * this.#serverLooks++, SERVER_EVERY_MS_MAX);
-    const view = await get<Schemas['WalletView']>('/v1/wallet').catch(() => undefined);
+    const view = await get('/v1/wallet').catch(() => undefined);
     this.#holdsByServer = view && Number(view.usdc);
     this.done = (view && (await noteArrivals(view.booked_entry))) || this.done;
     redrawNow();
@@ -350,7 +361,7 @@ export class MoneyPanel extends View {
         if (await withdrawals.request(decimal(exact))) {
           this.#enter(''); // or one more click would withdraw it again
           await withdrawals.readList();
-          this.done = msg(str`${dollars(exact - withdrawals.fee)} will be paid out.`);
+          this.done = msg(str`${dollarsDown(exact - withdrawals.fee)} will be paid out.`);
         }
       } else if (await this.#relay(wallet, decimal(amount))) {
         this.#enter('');
@@ -358,7 +369,7 @@ export class MoneyPanel extends View {
         const sent = await deposit(wallet, decimal(amount), (step) => (this.step = step), BOOKING_PATIENCE_MS);
         this.#enter('');
         await this.#readWallet();
-        if (sent) this.done = msg(str`${dollars(sent)} is in your cash.`);
+        if (sent) this.done = msg(str`${dollarsDown(sent)} is in your cash.`);
       }
     } catch (error) {
       this.trouble = walletTrouble(error);

@@ -6,7 +6,7 @@ import type { PaidWithdrawal, Withdrawal } from '../state/contract';
 import { askApproval } from '../wallet/approval-dialog';
 import { chainApprovalView, isApprovalOnItsWay } from '../wallet/chain-approvals';
 import { currentWallet } from '../wallet/wallet';
-import { dollars, hour, shares, shortAddress, shortTime } from '../text/numbers';
+import { dollars, hour, shares, shortAddress, shortTime, dollarsDown } from '../text/numbers';
 import { exchange } from '../state/exchange';
 import { askFirst } from '../parts/confirmation';
 import { steps } from './transfers';
@@ -50,7 +50,7 @@ export function limitView(failed: (error: unknown) => void): TemplateResult | st
     <h2>${msg('Trading limit')}</h2>
     <p>
       ${approval ? msg(str`${dollars(approval.budget)} ${days === 1 ? msg('a day') : msg(str`in ${shares(days * 24)} hours`)}, until ${shortTime(approval.expires_at)}.`) : msg('None is set. Your first order asks for one.')}
-      ${approval && (required ? msg(str`${dollars(approval.remaining)} is left now.`) : msg('This exchange does not enforce it yet.'))}
+      ${approval && (required ? msg(str`${dollarsDown(approval.remaining)} is left now.`) : msg('This exchange does not enforce it yet.'))}
     </p>
     <button @click=${() => askApproval()}>${approval ? msg('Change or renew') : msg('Set a limit')}</button>
     ${approval && html`<button @click=${end}>${required ? msg('End it and cancel its orders') : msg('End it')}</button>`}
@@ -72,10 +72,10 @@ export function openWithdrawals(
         one.payable_at ? msg(str`Safety wait until ${hour(one.payable_at)}`) : msg('Safety wait'),
         msg('Paid to your wallet'),
       ];
-      return html`<p><b>${dollars(one.amount)}</b></p>
+      return html`<p><b>${dollarsDown(one.amount)}</b></p>
         ${steps(names, step)}
         ${one.automatic ? html`<small>${msg('It arrives by itself. You can close this page.')}</small>` : ''}
-        ${one.state === 'payable' && !one.automatic ? html`<button class="main" ?disabled=${isBusy || !currentWallet()} @click=${() => claim(one)}>${msg(str`Have ${dollars(one.amount)} paid`)}</button>` : ''}`;
+        ${one.state === 'payable' && !one.automatic ? html`<button class="main" ?disabled=${isBusy || !currentWallet()} @click=${() => claim(one)}>${msg(str`Have ${dollarsDown(one.amount)} paid`)}</button>` : ''}`;
     })}
   </div>`;
 }
@@ -87,7 +87,7 @@ export function paidWithdrawals(paid: PaidWithdrawal[]): TemplateResult | string
     ${paid.slice(0, PAID_SHOWN).map(
       ({ amount, transaction }) =>
         html`<p>
-          <b>${dollars(amount)}</b>
+          <b>${dollarsDown(amount)}</b>
           <small title=${transaction}>${msg(str`Transaction ${shortAddress(transaction)}`)}</small>
         </p>`,
     )}

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { isBlocked } from '../frame/access';
 import { Failure, get } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { networkName } from '../wallet/network';
 import {
@@ -17,6 +16,7 @@ import {
   typedAll,
   wholeCents,
   withRest,
+  dollarsDown,
 } from '../text/numbers';
 import { hasSavedWords, showWords } from '../wallet/recovery-words';
 import {
@@ -97,7 +97,7 @@ export class PasskeyDeposit extends Form {
   }
 
   async #readAccess(): Promise<void> {
-    this.access = (await get<Schemas['Standing']>('/v1/access').catch(() => undefined))?.code;
+    this.access = (await get('/v1/access').catch(() => undefined))?.code;
     if (this.access === undefined && this.isConnected) setTimeout(() => this.#readAccess(), EVERY_MS);
   }
 
@@ -235,7 +235,7 @@ function progress(payment: Payment): TemplateResult {
   }[wait];
   return html`<div class="payment">
     <h2>
-      ${to ? msg(str`Sending ${dollars(amount)} to ${shortAddress(to)}`) : msg(str`Depositing ${dollars(amount)}`)}
+      ${to ? msg(str`Sending ${dollarsDown(amount)} to ${shortAddress(to)}`) : msg(str`Depositing ${dollarsDown(amount)}`)}
     </h2>
     ${steps(to ? names : [...names, depositWait()], { waiting: 1, unreachable: 1, sent: 2, booking: 3 }[wait])}
     ${

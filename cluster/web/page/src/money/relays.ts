@@ -6,7 +6,7 @@ import { isClockSet, now } from '../state/clock';
 import type { Decimal, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { prepareWallet } from '../wallet/network';
-import { dollars, shortAddress } from '../text/numbers';
+import { shortAddress, dollarsDown } from '../text/numbers';
 import { onDemand } from '../parts/on-demand';
 import { listIn, stored } from '../state/storage';
 import { pause, unconfirmed } from './transfers';
@@ -76,17 +76,17 @@ export const sendAgain = (payment: Payment): void => keep(owner(), { ...payment,
 /** Asks once more about an old deposit: if the chain has removed it, another one has taken its entry's number. */
 async function bookingNews({ authorization, signature, amount, signedAt }: Payment): Promise<string> {
   const isOld = now() > signedAt + EXPIRED_MS;
-  const relay = isOld && (await post<Relay>('/v1/relays', { authorization, signature }).catch(() => undefined));
+  const relay = isOld && (await post('/v1/relays', { authorization, signature }).catch(() => undefined));
   return !isOld || (relay && relay.state === 'done')
-    ? msg(str`${dollars(amount)} is in your cash.`)
-    : unconfirmed(dollars(amount));
+    ? msg(str`${dollarsDown(amount)} is in your cash.`)
+    : unconfirmed(dollarsDown(amount));
 }
 
 /** Reads the wallet, and goes on with the payments of an earlier visit. */
 export async function readWallet(): Promise<WalletView> {
   const whose = owner();
   for (const payment of payments(whose)) if (payment.wait !== 'booking') void follow(whose, payment, false);
-  const view = await get<WalletView>('/v1/wallet');
+  const view = await get('/v1/wallet');
   views.set(whose, view);
   for (const payment of payments(whose)) {
     if (payment.entry === undefined || payment.entry > view.booked_entry) continue;
@@ -117,8 +117,8 @@ async function sign(wallet: Wallet, whose: string, typed: object): Promise<unkno
 export async function pay(wallet: Wallet, amount: Decimal, to?: string): Promise<void> {
   const whose = owner();
   forgetNews();
-  const prepared = await withTerms(() => post<Prepared>('/v1/relays/prepare', { amount, to }));
-  check(prepared.typed_data, amount, to);
+  const prepared = await withTerms(() => post('/v1/relays/prepare', { amount, to }));
+  check(prepared.typed_data as Prepared['typed_data'], amount, to);
   const signature = await sign(wallet, whose, prepared.typed_data);
   const { authorization } = prepared;
   const payment: Payment = { authorization, signature, amount, to, signedAt: now(), wait: 'waiting' };
@@ -142,12 +142,14 @@ async function ask(whose: string, signed: Payment, isFirst: boolean): Promise<bo
   const end = (text: string): true => (keep(whose, payment, text), true);
   let relay: Relay;
   try {
-    relay = await post<Relay>('/v1/relays', { authorization, signature });
+    relay = await post('/v1/relays', { authorization, signature });
   } catch (error) {
     if (isFirst && error instanceof Failure && error.status === 'rejected') return end(sentence(error.message));
     if (now() > payment.signedAt + GIVE_UP_MS)
       return end(
-        msg(str`We can’t tell whether ${dollars(amount)} was sent. Check what your wallet holds before you try again.`),
+        msg(
+          str`We can’t tell whether ${dollarsDown(amount)} was sent. Check what your wallet holds before you try again.`,
+        ),
       );
     keep(whose, { ...payment, wait: 'unreachable' });
     return false;
@@ -164,7 +166,7 @@ async function ask(whose: string, signed: Payment, isFirst: boolean): Promise<bo
     return false;
   }
   await readWallet().catch(() => undefined); // or the form would offer the same money again
-  if (to) return end(msg(str`${dollars(amount)} was sent to ${shortAddress(to)}.`));
+  if (to) return end(msg(str`${dollarsDown(amount)} was sent to ${shortAddress(to)}.`));
   keep(whose, { ...payment, wait: 'booking', entry: relay.entry! });
   return true;
 }

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, nothing, type TemplateResult } from 'lit';
 import { withTerms } from '../frame/access';
 import { post } from '../state/api';
-import type { Schemas, Transaction } from '../state/contract';
+import type { Transaction } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { chainIdOf, isOn, prepareWallet } from '../wallet/network';
 import { listIn, stored } from '../state/storage';
@@ -21,11 +21,11 @@ export const pause = (): Promise<void> => new Promise((resolve) => setTimeout(re
  */
 export async function send(
   wallet: Wallet,
-  path: string,
+  path: `/v1/withdrawals/${string}/claim`,
   body: object,
   confirmed?: () => void,
 ): Promise<Receipt | undefined> {
-  const prepared = await post<Schemas['Transactions']>(path, body);
+  const prepared = await post(path, body);
   return transact(wallet, prepared.chain_id, prepared.transactions, confirmed);
 }
 
@@ -128,9 +128,7 @@ async function finderOf(wallet: Wallet, what: string): Promise<(() => Promise<st
 
 /** Sends a deposit. If the wallet replaces it, the payment is looked for on the chain. */
 async function sendDeposit(wallet: Wallet, amount: string, confirmed: () => void): Promise<Receipt | undefined> {
-  const { chain_id: chain, transactions } = await withTerms(() =>
-    post<Schemas['Transactions']>('/v1/deposits/prepare', { amount }),
-  );
+  const { chain_id: chain, transactions } = await withTerms(() => post('/v1/deposits/prepare', { amount }));
   await prepareWallet(wallet, exchange.session!.address!, chain);
   await requireChainAccess(wallet);
   const find = await finderOf(wallet, 'deposit');

@@ -7,7 +7,7 @@ import { elapsed } from '../state/clock';
 import type { PaidWithdrawal, Schemas, Withdrawal } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { withMarkup } from '../text/language';
-import { amountHint, dollars, fee, read, typedAll, withRest } from '../text/numbers';
+import { amountHint, dollars, fee, read, typedAll, withRest, dollarsDown, wholeCents } from '../text/numbers';
 import { obtainApproval } from '../wallet/approval-dialog';
 import { loadApprovals, pageApproval } from '../wallet/approvals';
 import { currentWallet, hasPasskey } from '../wallet/wallet';
@@ -98,13 +98,13 @@ export class Withdrawals implements ReactiveController {
   async readTerms(): Promise<void> {
     if (!exchange.session?.account || !exchange.status?.vault) return;
     this.#termsDue = elapsed() + TERMS_EVERY_MS;
-    this.#terms = await get<Terms>('/v1/withdrawal-terms').catch(() => this.#terms);
+    this.#terms = await get('/v1/withdrawal-terms').catch(() => this.#terms);
     this.host.requestUpdate();
   }
 
   /** Throws if the fee is no longer the one that was shown. */
   async #checkFee(shown: Terms): Promise<void> {
-    this.#terms = await get<Terms>('/v1/withdrawal-terms');
+    this.#terms = await get('/v1/withdrawal-terms');
     if (Number(this.#terms.fee) > Number(shown.fee))
       throw new Error(msg(str`The fee has just risen to ${fee(this.#terms.fee)}. Nothing was withdrawn.`));
   }
@@ -118,7 +118,7 @@ export class Withdrawals implements ReactiveController {
     if (account === this.#listedFor && !isDue) return;
     const askedAt = elapsed();
     [this.#listedFor, this.#listDue] = [account, askedAt + UNUSED_EVERY_MS];
-    const list = await get<Schemas['Withdrawals']>('/v1/withdrawals').catch(() => undefined);
+    const list = await get('/v1/withdrawals').catch(() => undefined);
     this.open = list?.data ?? this.open;
     if (list?.paid[0] && list.paid[0].id !== this.paid[0]?.id) this.arrived();
     this.paid = list?.paid ?? this.paid;
@@ -150,7 +150,7 @@ export class Withdrawals implements ReactiveController {
     const obstacle = obstacles.find(([applies]) => applies)?.[1];
     const enterAll = (): void => enter(typedAll(cash));
     return html`<p class="bar">
-        <small>${msg(str`You can withdraw up to ${fee(cash)}.`)}</small>
+        <small>${msg(str`You can withdraw up to ${fee(wholeCents(cash) || cash)}.`)}</small>
         <button type="button" ?disabled=${isBusy || !cash} @click=${enterAll}>${msg('Max')}</button>
       </p>
       <small>
@@ -159,9 +159,9 @@ export class Withdrawals implements ReactiveController {
         ${cash > 0 && cash < minimum && agents()?.length ? msg('For that, your agents must have no cash.') : ''}
         ${arrival(Math.max(0, wanted - charge))}
       </small>
-      ${charge ? html`<p>${msg(str`The fee is ${fee(charge)}.`)}${obstacle ? '' : html` ${withMarkup(str`You receive ${html`<b>${dollars(wanted - charge)}</b>`}.`)}`}</p>` : ''}
+      ${charge ? html`<p>${msg(str`The fee is ${fee(charge)}.`)}${obstacle ? '' : html` ${withMarkup(str`You receive ${html`<b>${dollarsDown(wanted - charge)}</b>`}.`)}`}</p>` : ''}
       <button class="main" ?disabled=${isBusy || !this.#terms || Boolean(obstacle)}>
-        ${isBusy ? msg('Confirm in your wallet') : (obstacle ?? msg(str`Withdraw ${dollars(wanted)}`))}
+        ${isBusy ? msg('Confirm in your wallet') : (obstacle ?? msg(str`Withdraw ${dollarsDown(wanted)}`))}
       </button>`;
   }
 }

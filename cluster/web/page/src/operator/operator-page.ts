@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get, post, reason } from '../state/api';
-import type { List, Market, Outcome, Overview, Pause, Session } from '../state/contract';
+import type { List, Market, Outcome, Overview, Pause } from '../state/contract';
 import { exchange, seesEverything } from '../state/exchange';
 import { Loading } from '../parts/loading';
 import { answerOf, eventNameOf, sideName } from '../text/market-words';
@@ -33,7 +33,7 @@ export class OperatorPage extends View {
   @state() private trouble = '';
   @state() private copied = '';
   #timer?: ReturnType<typeof setTimeout>;
-  readonly #overview = new Loading(() => get<Overview>('/v1/operator'));
+  readonly #overview = new Loading(() => get('/v1/operator'));
   readonly #markets = new Loading(stoppedMarkets);
 
   readonly #opened = (): void => void this.#logIn();
@@ -56,7 +56,7 @@ export class OperatorPage extends View {
     const token = location.hash.slice(1);
     if (token) {
       history.replaceState(history.state, '', location.pathname);
-      await post<Session>('/v1/operator/login', { token })
+      await post('/v1/operator/login', { token })
         .then((session) => exchange.enter(session))
         .catch((error) => (this.trouble = reason(error)));
     }

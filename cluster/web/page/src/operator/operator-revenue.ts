@@ -20,7 +20,7 @@ const PERIODS = { '1': 'Today', '7': '7 days', '30': '30 days', '365': 'Year' };
 export class OperatorRevenue extends ActingView {
   @state() private days: keyof typeof PERIODS = '7';
   #timer?: ReturnType<typeof setInterval>;
-  readonly #revenue = new Loading(() => get<Schemas['RevenueView']>(`/v1/operator/revenue?days=${this.days}`));
+  readonly #revenue = new Loading(() => get(`/v1/operator/revenue?days=${this.days}`));
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -54,7 +54,7 @@ export class OperatorRevenue extends ActingView {
 
   async #download(rows: 'days' | 'markets'): Promise<void> {
     const query = `days=${this.days}&table=${rows}&decimal_comma=${typed(0.5).includes(',')}`;
-    const { csv } = await get<Schemas['RevenueFile']>(`/v1/operator/revenue/csv?${query}`);
+    const { csv } = await get(`/v1/operator/revenue/csv?${query}`);
     downloadCsv(`report-${rows}-${new Date(now()).toISOString().slice(0, 10)}.csv`, [csv]);
   }
 }

@@ -25,9 +25,7 @@ export class OperatorSupport extends View {
   @state() private order = '';
   @state() private searches = 0;
   #text = '';
-  readonly #found = new Loading(() =>
-    get<Schemas['UserMatches']>(`/v1/operator/users?text=${encodeURIComponent(this.#text)}`),
-  );
+  readonly #found = new Loading(() => get(`/v1/operator/users?text=${encodeURIComponent(this.#text)}`));
 
   /** Searches for a text, and opens the user if there is only one. */
   async find(text: string): Promise<void> {
@@ -89,7 +87,7 @@ export class OperatorSupport extends View {
 @customElement('support-user')
 export class SupportUser extends View {
   @property({ attribute: false }) wallet = '';
-  readonly #user = new Loading(() => get<Schemas['UserReport']>(`/v1/operator/users/${this.wallet}`));
+  readonly #user = new Loading(() => get(`/v1/operator/users/${this.wallet}`));
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -138,7 +136,7 @@ export class SupportUser extends View {
 @customElement('support-order')
 export class SupportOrder extends View {
   @property({ attribute: false }) order = '';
-  readonly #order = new Loading(() => get<Schemas['OrderReport']>(`/v1/operator/orders/${this.order}`));
+  readonly #order = new Loading(() => get(`/v1/operator/orders/${this.order}`));
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -10,7 +10,7 @@ export type Offer = Schemas['LegsOnOffer'];
 export type Leg = Schemas['ChosenLeg'];
 
 const EVERY_MS = { used: 2_000, unused: 20_000 };
-const loading = new Loading(() => getShared<Offer>('/v1/parlay-legs', 1));
+const loading = new Loading(() => getShared('/v1/parlay-legs', 1));
 let askedAt = -Infinity;
 let timer: ReturnType<typeof setTimeout> | undefined;
 

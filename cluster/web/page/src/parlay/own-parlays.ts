@@ -10,7 +10,7 @@ import type { AccountEvent, Schemas } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
 import { scoreOf } from '../state/live-prices';
 import { withJitter } from '../state/overload';
-import { bare, dollars, shortTime } from '../text/numbers';
+import { dollars, shortTime, bareDown, dollarsDown } from '../text/numbers';
 import { now } from '../state/clock';
 import { answerView, isSending, requestOf, send } from './requests';
 import { learnMarkets, marketOf, pickName } from './words';
@@ -36,9 +36,9 @@ export class OwnParlays extends ActingView {
   /** The offer that waits for the user's confirmation. */
   @state() private selling?: Parlay;
   #endedShown = ENDED_AT_ONCE;
-  readonly #open = new Loading(() => getPages<Parlay>(`/v1/parlays?limit=${PAGE_MAX}`));
+  readonly #open = new Loading(() => getPages(`/v1/parlays?limit=${PAGE_MAX}`));
   readonly #past = new Loading(() =>
-    getPages<Parlay>(`/v1/past-parlays?limit=${Math.min(PAGE_MAX, this.#pastLimit)}`, this.#pastLimit),
+    getPages(`/v1/past-parlays?limit=${Math.min(PAGE_MAX, this.#pastLimit)}`, this.#pastLimit),
   );
   readonly #ended = new Set<number>();
   #offersTimer?: ReturnType<typeof setInterval>;
@@ -123,7 +123,9 @@ export class OwnParlays extends ActingView {
     const [isOpen, stake] = [one.state === 'open', dollars(one.stake)];
     return html`<article class="panel">
       <header>
-        <h3>${isOpen ? msg(str`${stake} pays ${bare(one.payout)}`) : msg(str`${stake} paid ${bare(one.returned)}`)}</h3>
+        <h3>
+          ${isOpen ? msg(str`${stake} pays ${bareDown(one.payout)}`) : msg(str`${stake} paid ${bareDown(one.returned)}`)}
+        </h3>
         ${isOpen ? html`<small>${shortTime(one.placed_at)}</small>` : stateView(one.state)}
       </header>
       <small>${msg('Combined odds')} ${odds(one.price)}</small>
@@ -138,7 +140,7 @@ export class OwnParlays extends ActingView {
     const [{ selling }, offer] = [this, offerFor(one)];
     if (selling?.id === one.id)
       return html`<div class="bar">
-        <p>${msg(str`Take ${dollars(selling.cash_out!)} now, and end this parlay?`)}</p>
+        <p>${msg(str`Take ${dollarsDown(selling.cash_out!)} now, and end this parlay?`)}</p>
         <p>
           ${this.button(msg('Keep it'), async () => (this.selling = undefined))}
           ${this.button(msg('Confirm'), () => this.#sell(selling), 'main')}
@@ -153,7 +155,7 @@ export class OwnParlays extends ActingView {
       this.selling = this.#held.find(({ id, cash_out: amount }) => id === one.id && amount);
     };
     return html`<button ?disabled=${this.isBusy || isSending('sale')} @click=${this.act(ask)}>
-      ${msg(str`Cash out for ${dollars(offer)}`)}
+      ${msg(str`Cash out for ${dollarsDown(offer)}`)}
     </button>`;
   }
 

@@ -6,8 +6,7 @@ import { View } from '../parts/view';
 import { joining, mayJoin } from '../play/play';
 import { elapsed } from '../state/clock';
 import { exchange } from '../state/exchange';
-import { bare, dollars, typed } from '../text/numbers';
-import { readStake } from '../ticket/order-draft';
+import { bare, dollars, typed, dollarsDown, read } from '../text/numbers';
 import '../parts/share';
 import { translatable } from '../text/translatable';
 import { logInFrom } from '../ticket/first-steps';
@@ -41,7 +40,7 @@ type Step = [label: string, act?: () => Promise<unknown>];
 
 /** Cashing out counts up to the whole payout towards the trading limit. */
 const needOf = ({ request, payout }: Quote): Need => ({ stake: Number(request.stake), sale: payout });
-const missingCash = (): number => (readStake(chosenAmount()) ?? 0) - Number(exchange.balances?.cash ?? 0);
+const missingCash = (): number => (read(chosenAmount()) ?? 0) - Number(exchange.balances?.cash ?? 0);
 
 /** The chosen legs, what they pay, and the button that places them. On phones it is a sheet from below. */
 @customElement('parlay-slip')
@@ -118,7 +117,7 @@ export class ParlaySlip extends View {
         <div>
           <div class="bar">
             <label for="amount"><b>${msg('Amount')}</b></label
-            ><small>${cash && msg(str`Cash ${dollars(cash)}`)}</small>
+            ><small>${cash && msg(str`Cash ${dollarsDown(cash)}`)}</small>
           </div>
           <div class="amount">
             <input

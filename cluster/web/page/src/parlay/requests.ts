@@ -13,7 +13,7 @@ import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { withJitter } from '../state/overload';
 import { listIn, storedInTab } from '../state/storage';
-import { dollars } from '../text/numbers';
+import { dollars, dollarsDown } from '../text/numbers';
 import { translatable } from '../text/translatable';
 import { LOOK_EVERY_MS, NOT_FOUND, notPlaced, REMEMBERED_MS, type Report, UNKNOWN } from '../ticket/sent-orders';
 import { ABOVE_LIMIT, UNAPPROVED } from '../ticket/ticket-preview';
@@ -62,7 +62,7 @@ export function dismiss(kind: Kind): void {
 
 function noteTrade(sent: Sent, { total, payout }: Trade): void {
   if (sent.kind === 'sale')
-    return note(sent, { title: `✓ ${msg('Cashed out')}`, text: msg(str`${dollars(total)} is in your cash.`) });
+    return note(sent, { title: `✓ ${msg('Cashed out')}`, text: msg(str`${dollarsDown(total)} is in your cash.`) });
   removeLegs(sent.legs);
   const text = msg(str`${dollars(total)} pays ${dollars(payout)} if all your picks win.`);
   note(sent, { title: `✓ ${msg('Parlay placed')}`, text, next: msg('New parlay') });
@@ -84,7 +84,13 @@ export async function askPermission(code: string, need: Need): Promise<void> {
 }
 
 /** `need` is what the trading limit needs room for. */
-export async function send(kind: Kind, path: string, body: object, legs: Leg[], need: Need): Promise<void> {
+export async function send(
+  kind: Kind,
+  path: '/v1/parlays' | `/v1/parlays/${number}/cash-out`,
+  body: object,
+  legs: Leg[],
+  need: Need,
+): Promise<void> {
   if (isSending(kind)) return;
   dismiss(kind);
   const sent: Sent = { kind, legs, account: exchange.session!.account!, key: newKey(), sentAt: now() };
@@ -93,7 +99,7 @@ export async function send(kind: Kind, path: string, body: object, legs: Leg[], 
   note(sent, undefined, false);
   try {
     await linkReferrer(); // after the first trade, it is too late
-    noteTrade(sent, await post<Trade>(path, body, sent.key, tappedAt));
+    noteTrade(sent, await post(path, body, sent.key, tappedAt));
   } catch (error) {
     if (!(error instanceof Failure) || error.status === 'unknown') {
       note(sent, UNKNOWN, false);
@@ -115,10 +121,7 @@ async function lookUp(sent: Sent): Promise<void> {
     if (!isOwn()) continue;
     const age = now() - sent.sentAt;
     try {
-      noteTrade(
-        sent,
-        await get<Trade>(`/v1/placed-parlay?idempotency_key=${sent.key}&from=${Math.floor(sent.sentAt)}`),
-      );
+      noteTrade(sent, await get(`/v1/placed-parlay?idempotency_key=${sent.key}&from=${Math.floor(sent.sentAt)}`));
     } catch (error) {
       const code = error instanceof Failure ? error.code : '';
       if (code.startsWith('parlay_')) return noteFailure(sent, refusalOf(error as Failure, sent.legs));

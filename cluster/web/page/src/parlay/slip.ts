@@ -4,7 +4,6 @@ import { redrawNow } from '../parts/view';
 import type { Outcome, Schemas } from '../state/contract';
 import { listIn, storedInTab } from '../state/storage';
 import { amountHint, decimal, dollars, read, typed } from '../text/numbers';
-import { readStake } from '../ticket/order-draft';
 import { hasRealMoney } from '../wallet/wallet';
 import { type Leg, type Offer, termsOf } from './offer';
 import { legName, missingPriceWords, namesReadAt, sameMatchWords } from './words';
@@ -90,7 +89,7 @@ export function quoteOf(offer: Offer): Quote | string {
   if (legs.length < 2 || legs.length > offer.max_legs) return msg(str`Choose 2 to ${offer.max_legs} matches.`);
   const [units, stake, least] = [
     productOf(legs.map(({ price }) => price)),
-    readStake(chosenAmount()),
+    read(chosenAmount()),
     Number(offer.min_stake),
   ];
   if (units / 1e4 < Number(offer.min_price))

@@ -3,7 +3,6 @@ import { msg } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { get } from '../state/api';
-import type { Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { language } from '../text/language';
 import { Loading } from './loading';
@@ -12,7 +11,7 @@ import { View } from './view';
 /** The sharer's code; empty without one. */
 async function ownReferral(): Promise<string> {
   if (!exchange.session?.account) return '';
-  const { referral_link: link } = await get<Schemas['OwnRewards']>('/v1/rewards/me');
+  const { referral_link: link } = await get('/v1/rewards/me');
   return (link && new URL(link).searchParams.get('ref')) || '';
 }
 

@@ -8,6 +8,7 @@ import { isModerator, role } from '../moderator/moderator-parts';
 import { playCurrency } from '../text/numbers';
 import { lazyView } from '../parts/on-demand';
 import { joining, mayJoin } from './play';
+import { stored } from '../state/storage';
 
 const join = ({ target }: Event): boolean => target!.dispatchEvent(new Event('connect', { bubbles: true }));
 const logIn = (): void =>
@@ -36,7 +37,9 @@ export const membersOnlyView = (): TemplateResult =>
     ${
       isStopped()
         ? ''
-        : html`<p>${msg('Join with an invitation, or log in, to see the questions and bet.')}</p>
+        : html`<p>
+              ${stored.invitation ? msg('You are invited. Join to see the questions and bet.') : msg('Join with an invitation, or log in, to see the questions and bet.')}
+            </p>
             <p>${visitorButtons()}</p>`
     }`;
 

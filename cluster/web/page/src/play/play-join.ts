@@ -5,7 +5,6 @@ import { customElement, state } from 'lit/decorators.js';
 import { withTerms } from '../frame/access';
 import { Failure, get, post, put } from '../state/api';
 import { elapsed } from '../state/clock';
-import type { PlayTerms, Schemas } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { Loading } from '../parts/loading';
 import { codeOf } from '../wallet/network';
@@ -43,7 +42,7 @@ const OTHER_DEVICE = msg(
 const NO_ACCOUNT = msg('This key has no account here yet.');
 const LATE = msg('Your play money is on its way, but takes longer than usual. Try again in a minute.');
 
-const terms = new Loading(() => get<PlayTerms>('/v1/play'));
+const terms = new Loading(() => get('/v1/play'));
 const firstTerms = terms.start();
 if (hasPasskeys()) onDemand(import('../wallet/passkey')).catch(() => undefined);
 
@@ -65,7 +64,7 @@ export const knownWallet = (): Wallet | undefined =>
 async function askForGrant(): Promise<boolean> {
   const invitation: string = stored.invitation ?? '';
   try {
-    const joined = await withTerms(() => post<Schemas['Joined']>('/v1/play/join', { invitation }));
+    const joined = await withTerms(() => post('/v1/play/join', { invitation }));
     return Boolean(joined.account);
   } catch (error) {
     if (!(error instanceof Failure && error.code.startsWith('invitation_'))) throw error;

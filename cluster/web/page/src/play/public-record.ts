@@ -5,7 +5,7 @@ import { customElement, property } from 'lit/decorators.js';
 import { get, getShared } from '../state/api';
 import type { Event, Schemas } from '../state/contract';
 import { sideName } from '../text/market-words';
-import { closing, count, dollars, duration, shares, shortTime } from '../text/numbers';
+import { closing, count, dollars, shares, shortTime, timeSpan } from '../text/numbers';
 import { personName } from '../text/people';
 import { PagedList } from '../parts/paged-list';
 import { View } from '../parts/view';
@@ -49,7 +49,7 @@ export function editView({ field, before, after }: Schemas['EditedField'], answe
 export class QuestionHistory extends View {
   @property({ attribute: false }) about!: Event;
   readonly #actions = new PagedList<Action>((query) =>
-    getShared(`/v1/play/questions/${this.about.id}/history${String(query) ? `?${query}` : ''}`, 2),
+    getShared(`/v1/play/questions/${this.about.id}/history?${query}`, 2),
   );
   #timer?: ReturnType<typeof setInterval>;
   #version = '';
@@ -97,7 +97,7 @@ export class QuestionHistory extends View {
       ${stake?.length ? html`<p class="stake">${msg(str`Held ${stake.join(` ${msg('and')} `)} at that time`)}</p>` : ''}
       ${returned ? html`<p class="stake">${msg(str`Got a loss of ${dollars(returned)} back`)}</p>` : ''}
       ${kept ? html`<p class="stake">${msg(str`Winners kept ${dollars(kept)} that they had spent`)}</p>` : ''}
-      ${terms ? html`<small>${kind === 'independent' ? `${msg(str`Starting chance ${terms.chance}%`)} · ` : ''}${msg(str`Liquidity ${count(terms.liquidity)} · Time to correct ${duration(1_000 * terms.challenge_seconds)}`)}</small>` : ''}
+      ${terms ? html`<small>${kind === 'independent' ? `${msg(str`Starting chance ${terms.chance}%`)} · ` : ''}${msg(str`Liquidity ${count(terms.liquidity)} · Time to correct ${timeSpan(terms.challenge_seconds)}`)}</small>` : ''}
       <small
         >${shortTime(time)}${entry.is_complete ? '' : ` · ${msg('not completed')}`}${stake?.length === 0 ? ` · ${msg('held no shares')}` : ''}</small
       >

@@ -41,7 +41,7 @@ export class OpenOrders extends View {
       .filter(({ market }) => markets?.some(({ id }) => id === market) ?? true)
       .filter((order) => this.only?.(order) ?? true);
     if (!markets && exchange.isAccountUnknown)
-      return html`${bars(2)}<button @click=${() => this.#cancel('', [])}>${msg('Cancel all')}</button>
+      return html`${bars(2)}<button @click=${() => this.#cancel('/v1/orders', [])}>${msg('Cancel all')}</button>
         <p class="note" role="alert">${this.trouble}</p>`;
     if (!orders.length)
       return markets
@@ -56,7 +56,7 @@ export class OpenOrders extends View {
             <th>${msg('Order')}</th>
             <th>${msg('Set aside')}</th>
             <th>
-              ${orders.length > 1 && !markets ? html`<button @click=${() => this.#cancel('', orders)}>${msg('Cancel all')}</button>` : html`<span class="hidden">${msg('Cancel')}</span>`}
+              ${orders.length > 1 && !markets ? html`<button @click=${() => this.#cancel('/v1/orders', orders)}>${msg('Cancel all')}</button>` : html`<span class="hidden">${msg('Cancel')}</span>`}
             </th>
           </tr>
         </thead>
@@ -91,7 +91,7 @@ export class OpenOrders extends View {
         <button
           type="button"
           ?disabled=${this.#cancelling.has(order.order_id)}
-          @click=${() => this.#cancel(`/${order.order_id}`, [order])}
+          @click=${() => this.#cancel(`/v1/orders/${order.order_id}`, [order])}
         >
           ${msg('Cancel')}
         </button>
@@ -99,13 +99,11 @@ export class OpenOrders extends View {
     </tr>`;
   }
 
-  async #cancel(path: string, orders: OpenOrder[]): Promise<void> {
+  async #cancel(path: '/v1/orders' | `/v1/orders/${string}`, orders: OpenOrder[]): Promise<void> {
     this.trouble = '';
     for (const { order_id: id } of orders) this.#cancelling.add(id);
     this.requestUpdate();
-    await remove(`/v1/orders${path}`).catch(
-      (error) => (this.trouble = `${msg('Not cancelled yet.')} ${reason(error)}`),
-    );
+    await remove(path).catch((error) => (this.trouble = `${msg('Not cancelled yet.')} ${reason(error)}`));
     for (const { order_id: id } of orders) this.#cancelling.delete(id);
     this.requestUpdate();
   }

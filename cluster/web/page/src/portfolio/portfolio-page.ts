@@ -10,7 +10,7 @@ import { Loading } from '../parts/loading';
 import '../money/money-panel';
 import { wayOutView } from '../frame/way-out';
 import { logOut } from '../frame/notices';
-import { bare, gain, playCurrency, shortAddress } from '../text/numbers';
+import { bare, gain, playCurrency, shortAddress, bareDown } from '../text/numbers';
 import { joining } from '../play/play';
 import './rewards';
 import { entitle } from '../frame/routes';
@@ -35,9 +35,7 @@ const loadActivity = async (): Promise<unknown> => (activity = await onDemand(im
 
 /** The first page of the history, or a list with one more page. */
 async function loadRows(before: List<Activity> | null): Promise<List<Activity>> {
-  const page = await get<List<Activity>>(
-    `/v1/activity${before ? `?cursor=${encodeURIComponent(before.next_cursor!)}` : ''}`,
-  );
+  const page = await get(`/v1/activity?${before ? `cursor=${encodeURIComponent(before.next_cursor!)}` : ''}`);
   return { ...page, data: [...(before?.data ?? []), ...page.data] };
 }
 
@@ -49,7 +47,7 @@ export class PortfolioPage extends View {
   #activity: Activity[] = [];
   #next: string | null = null;
   readonly #history = new Loading(() => this.#loadShown());
-  readonly #portfolio = new Loading(() => get<Portfolio>('/v1/portfolio'));
+  readonly #portfolio = new Loading(() => get('/v1/portfolio'));
   #cancellations: Cancellation[] = [];
   #account?: number | null;
   #historyOf?: number | null;
@@ -191,7 +189,7 @@ function totalsView(portfolio?: Portfolio): TemplateResult {
       <dt>${name}</dt>
       <dd class=${look}>${balances || !session?.account ? value : '–'}</dd>
     </div>`;
-  const shown = (amount?: string | null): string => (amount ? bare(amount) : session?.account ? '–' : bare(0));
+  const shown = (amount?: string | null): string => (amount ? bareDown(amount) : session?.account ? '–' : bare(0));
   const result = (name: string, amount?: string | null): TemplateResult => {
     const { text, tone } = amount ? gain(Number(amount), bare) : { text: '–', tone: '' };
     return total(name, text, `${tone} live`);
@@ -200,11 +198,11 @@ function totalsView(portfolio?: Portfolio): TemplateResult {
   const toWin = portfolio?.to_win_is_bound ? msg('To win at most') : msg('To win');
   const hasBets = Number(portfolio?.to_win) || Number(portfolio?.stake);
   return html`<dl class="totals own">
-    ${hasBets ? [total(msg('Stake'), shown(portfolio?.stake)), total(toWin, shown(portfolio?.to_win), 'up')] : ''}
+    ${hasBets ? [total(msg('Stake'), portfolio?.stake ? bare(portfolio.stake) : '–'), total(toWin, shown(portfolio?.to_win), 'up')] : ''}
     ${total(msg('All together'), shown(portfolio?.total), 'live')}
     ${status?.history ? result(msg('Profit'), portfolio?.profit) : ''}
     ${Number(portfolio?.agents_profit) ? result(msg('Of that, by your agents'), portfolio?.agents_profit) : ''}
-    ${total(msg('Cash to trade with'), bare(balances?.cash ?? 0))}
+    ${total(msg('Cash to trade with'), bareDown(balances?.cash ?? 0))}
     ${ifAny(msg('Set aside in orders'), balances?.locked)} ${ifAny(msg('In parlays'), portfolio?.parlays_value)}
     ${ifAny(msg('With your agents'), portfolio?.agents_value)}
   </dl>`;

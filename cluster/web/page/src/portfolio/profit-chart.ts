@@ -23,7 +23,7 @@ export class ProfitChart extends View {
   #timer?: ReturnType<typeof setTimeout>;
   readonly #profit = new Loading(async () => {
     const now = serverTime();
-    return { now, ...(await get<Profit>(`/v1/profit?from=${Math.max(0, now - RANGES[this.range])}`)) };
+    return { now, ...(await get(`/v1/profit?from=${Math.max(0, now - RANGES[this.range])}`)) };
   });
 
   readonly #heard = ({ kind }: { kind: string }): void => {

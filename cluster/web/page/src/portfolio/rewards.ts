@@ -43,7 +43,7 @@ export class RewardsPanel extends View {
   #timer?: ReturnType<typeof setInterval>;
   readonly #rewards = new Loading(async () => {
     await linkReferrer();
-    return Promise.all([get<Terms>('/v1/rewards'), get<Own>('/v1/rewards/me')]);
+    return Promise.all([get('/v1/rewards'), get('/v1/rewards/me')]);
   });
 
   override connectedCallback(): void {

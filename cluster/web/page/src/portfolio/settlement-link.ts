@@ -27,7 +27,7 @@ export class SettlementLink extends View {
   @property({ attribute: 'log-index' }) logIndex = '0';
   @state() private answer?: { path: string; batches?: Settlement[] };
 
-  get #path(): string {
+  get #path(): `/v1/orders/${string}/settlements?${string}` {
     return `/v1/orders/${this.order}/settlements?log_index=${this.logIndex}`;
   }
 
@@ -44,7 +44,7 @@ export class SettlementLink extends View {
 
   readonly #read = async (): Promise<void> => {
     const path = this.#path;
-    const fills = (await get<{ data: Settlement[] }>(path).catch(() => undefined))?.data;
+    const fills = (await get(path).catch(() => undefined))?.data;
     this.answer = { path, batches: fills && [...new Map(fills.map((one) => [one.batch, one])).values()] };
   };
 }

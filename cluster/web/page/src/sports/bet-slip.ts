@@ -94,6 +94,8 @@ export class BetSlip extends View {
 
   protected override render(): TemplateResult {
     const [leg] = this.#legs;
+    const unknown = this.#legs.filter(({ market }) => exchange.unknownMarkets.has(market));
+    if (unknown.length) return unknownView(unknown);
     if (this.#isParlay) return this.#parlay();
     if (!leg)
       return placeholder(
@@ -131,6 +133,14 @@ export class BetSlip extends View {
       <button @click=${clear}>${msg('Clear')}</button>
     </div>`;
   }
+}
+
+/** Stands in the slip, and on phones also in the bar that opens it. */
+function unknownView(legs: Leg[]): TemplateResult {
+  const notice = html`<p class="warning" role="alert">${msg('The bet in this link does not exist.')}</p>
+    <button @click=${() => removeLegs(legs)}>${msg('Remove')}</button>`;
+  return html`${placeholder(notice)}
+    <div class="buy">${notice}</div>`;
 }
 
 const placeholder = (content: unknown): TemplateResult =>

@@ -7,7 +7,6 @@ import { chosenAmount, setAmount } from '../parlay/slip';
 import { marketOf } from '../parlay/words';
 import { bars, Loading } from '../parts/loading';
 import { getShared } from '../state/api';
-import type { Event } from '../state/contract';
 import { exchange } from '../state/exchange';
 
 interface Listeners {
@@ -22,7 +21,7 @@ export class SingleBet implements ReactiveController {
   #eventId?: number;
   #hasEdit = false;
   #leave?: () => void;
-  readonly #event = new Loading(() => getShared<Event>(`/v1/events/${this.#eventId}`, this.#hasEdit ? 0 : 2));
+  readonly #event = new Loading(() => getShared(`/v1/events/${this.#eventId}`, this.#hasEdit ? 0 : 2));
   readonly #reload = (): void => {
     this.#hasEdit = true;
     if (this.#eventId) void this.#event.start();

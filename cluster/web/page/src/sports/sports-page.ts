@@ -7,7 +7,7 @@ import { type MatchResult, resultsOf, statusView } from '../event/match';
 import { changeParameters, entitle, eventPath, parameter, parts } from '../frame/routes';
 import { CardList, type Cards } from '../front/card-list';
 import { isSending } from '../parlay/requests';
-import { currentOffer, termsOf } from '../parlay/offer';
+import { currentOffer, termsOf, type Leg } from '../parlay/offer';
 import { chosenLegs, isChosen } from '../parlay/slip';
 import { grouped } from '../parts/grouped';
 import { Loading } from '../parts/loading';
@@ -16,7 +16,7 @@ import { redrawSoon, View } from '../parts/view';
 import { getShared } from '../state/api';
 import { isInUse } from '../state/attention';
 import { now } from '../state/clock';
-import type { Card, CardMarket, Outcome, Schemas } from '../state/contract';
+import type { Card, CardMarket, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { scoreOf } from '../state/live-prices';
 import { categoryName } from '../text/generated';
@@ -64,6 +64,10 @@ function pickOdds(market: CardMarket, outcome: Outcome): TemplateResult | string
   return terms ? odds(terms.price) : offer ? html`<small>${msg('No parlay')}</small>` : '–';
 }
 
+/** Such a pick would only block the slip. */
+const hasNoParlay = (leg: Leg): boolean =>
+  chosenLegs().length > 1 && Boolean(currentOffer(true).value) && !termsOf(currentOffer(true).value, leg);
+
 function dayName(time: number): string {
   const today = new Date(now());
   if (date(time) === date(today.getTime())) return msg('Today');
@@ -76,7 +80,7 @@ export class SportsPage extends View {
   #timer?: ReturnType<typeof setInterval>;
   readonly #list = new CardList(queryOf, ({ id }) => id);
   readonly #leagues = new Loading(async () =>
-    (await getShared<Schemas['Categories']>('/v1/categories', 30)).data.filter(({ matches }) => matches),
+    (await getShared('/v1/categories', 30)).data.filter(({ matches }) => matches),
   );
   readonly #open = (): void => void (parts()[0] === 'sports' && this.#list.open());
 
@@ -175,7 +179,7 @@ export class SportsPage extends View {
       return html`<button
         class="button ${look}"
         aria-pressed=${isChosen(leg)}
-        ?disabled=${(isOver(market) && !isChosen(leg)) || isSending('bet')}
+        ?disabled=${((isOver(market) || hasNoParlay(leg)) && !isChosen(leg)) || isSending('bet')}
         @click=${toggle}
       >
         <span>${name}</span> <b class="live">${pickOdds(market, outcome)}</b>

@@ -1,5 +1,6 @@
 // Requests to the server, and the three ways in which one can fail.
 import { msg } from '@lit/localize';
+import type { AnswerTo, Known } from './answers';
 import { elapsed, isClockSet, now, sleep } from './clock';
 import type { List, Schemas } from './contract';
 import { refusalWords, REJECTIONS, staffWords } from '../text/rejections';
@@ -147,28 +148,31 @@ function failureOf(
   return new Failure(lost, `http_${status}`, msg('The exchange did not answer.'), waitMs);
 }
 
-export const get = <T>(path: string): Promise<T> => request<T>('GET', path);
+export const get = <A extends string>(path: Known<'get', A>): Promise<AnswerTo<'get', A>> => request('GET', path);
 
 /** Gets a list page by page, to its end or until it has `most` entries. `path` has a query already. */
-export async function getPages<T>(path: string, most = Infinity): Promise<List<T>> {
-  let list = await get<List<T>>(path);
+export async function getPages<A extends `${string}?${string}`>(
+  path: Known<'get', A>,
+  most = Infinity,
+): Promise<AnswerTo<'get', A>> {
+  let list = await request<List<unknown>>('GET', path);
   while (list.next_cursor && list.data.length < most) {
-    const page = await get<List<T>>(`${path}&cursor=${encodeURIComponent(list.next_cursor)}`);
+    const page = await request<List<unknown>>('GET', `${path}&cursor=${encodeURIComponent(list.next_cursor)}`);
     list = { ...page, data: [...list.data, ...page.data] };
   }
-  return list;
+  return list as AnswerTo<'get', A>;
 }
 
 const asking = new Map<string, Promise<unknown>>();
 
 /** Gets a public answer that may be some seconds old, so that a cache can give it to everybody. */
-export function getShared<T>(path: string, seconds: number): Promise<T> {
-  if (!seconds) return get<T>(path);
-  const address = `${path}${path.includes('?') ? '&' : '?'}max_age=${seconds}`;
+export function getShared<A extends string>(path: Known<'get', A>, seconds: number): Promise<AnswerTo<'get', A>> {
+  if (!seconds) return request('GET', path);
+  const address = `${path}${path.endsWith('?') ? '' : path.includes('?') ? '&' : '?'}max_age=${seconds}`;
   // Polls must not pile up while the server is overloaded.
-  const answer = asking.get(address) ?? get<T>(address).finally(() => asking.delete(address));
+  const answer = asking.get(address) ?? request('GET', address).finally(() => asking.delete(address));
   asking.set(address, answer);
-  return answer as Promise<T>;
+  return answer as Promise<AnswerTo<'get', A>>;
 }
 
 /** Asks the process of `quorumbook demo`, which has an address of its own. It is never repeated. */
@@ -183,10 +187,18 @@ export async function askDemo<T>(method: 'GET' | 'POST', url: string, token = ''
 /** Numbers as an address has them. Equal sets give equal addresses. */
 export const ascending = (numbers: number[]): number[] => numbers.slice().sort((a, b) => a - b);
 
-export const post = <T>(path: string, body: object, key?: string, tappedAt?: number): Promise<T> =>
-  request<T>('POST', path, body, key, tappedAt);
-export const put = <T>(path: string, body: object): Promise<T> => request<T>('PUT', path, body);
-export const remove = <T>(path: string): Promise<T> => request<T>('DELETE', path);
+export const post = <A extends string>(
+  path: Known<'post', A>,
+  body: object,
+  key?: string,
+  tappedAt?: number,
+): Promise<AnswerTo<'post', A>> => request('POST', path, body, key, tappedAt);
+export const put = <A extends string>(path: Known<'put', A>, body: object): Promise<AnswerTo<'put', A>> =>
+  request('PUT', path, body);
+export const patch = <A extends string>(path: Known<'patch', A>, body: object): Promise<AnswerTo<'patch', A>> =>
+  request('PATCH', path, body);
+export const remove = <A extends string>(path: Known<'delete', A>): Promise<AnswerTo<'delete', A>> =>
+  request('DELETE', path);
 
 /** The words for an error of any kind. The browser's own errors, such as a TypeError, have no words for users. */
 export const reason = (error: unknown): string =>

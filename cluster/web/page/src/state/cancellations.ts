@@ -2,7 +2,7 @@
 import { grouped } from '../parts/grouped';
 import { decimal } from '../text/numbers';
 import { get } from './api';
-import type { Activity, Schemas } from './contract';
+import type { Activity } from './contract';
 import { noteRefunded } from './refunds';
 
 export interface Cancellation {
@@ -19,7 +19,7 @@ const LATE_PAYING_MS = 86_400_000;
 
 /** The newest is first. */
 export async function loadCancellations(from = 0): Promise<Cancellation[]> {
-  const { data } = await get<Schemas['OwnRefunds']>(`/v1/play/refunds/me?from=${from}`);
+  const { data } = await get(`/v1/play/refunds/me?from=${from}`);
   for (const { market } of data) noteRefunded(market);
   return grouped(data, ({ time }) => time).map((refunds) => ({
     markets: refunds.map(({ market }) => market),

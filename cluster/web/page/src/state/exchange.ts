@@ -8,7 +8,6 @@ import type {
   Channels,
   Decimal,
   Level,
-  List,
   Market,
   OpenOrder,
   Outcome,
@@ -64,6 +63,8 @@ class Exchange {
   positions: Position[] = [];
   orders: OpenOrder[] = [];
   readonly markets = new Map<number, Market>();
+  /** Markets that were asked for, and that the exchange does not have. */
+  readonly unknownMarkets = new Set<number>();
   readonly books = new Map<number, Book>();
   readonly trades = new Map<number, Trade[]>();
   readonly #followedBooks = new Map<number, { users: number; leave: () => void }>();
@@ -92,14 +93,14 @@ class Exchange {
   }
 
   async #loadStatus(): Promise<void> {
-    this.status = await getShared<Status>('/v1/status', 5);
+    this.status = await getShared('/v1/status', 5);
     usePlayCurrency(this.status.play?.currency);
   }
 
   /** Learns that the login has ended, or that another tab has changed it. It never fails. */
   checkLogin(): Promise<void> {
     const known = this.session;
-    return (this.#checking ??= get<Session>('/v1/session')
+    return (this.#checking ??= get('/v1/session')
       .then((session) => {
         if (this.session !== known) return; // the answer is from before a login or logout
         this.hasLostLogin ||= Boolean(known?.address) && !session.address;
@@ -110,7 +111,7 @@ class Exchange {
   }
 
   async loadSession(): Promise<Session> {
-    const session = await get<Session>('/v1/session');
+    const session = await get('/v1/session');
     this.hasLostLogin = false; // the caller has changed it, and the stream may have noticed first
     this.enter(session);
     return session;
@@ -207,9 +208,10 @@ class Exchange {
     for (const id of wanted) this.#askAgainAt.set(id, elapsed() + RELOAD_MS);
     setTimeout(redraw, RELOAD_MS + 1); // pages ask again when they render
     while (wanted.length) {
-      const ids = ascending(wanted.splice(0, MARKETS_AT_ONCE)).join();
-      const { data } = await getShared<List<Market>>(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`, 1);
+      const ids = ascending(wanted.splice(0, MARKETS_AT_ONCE));
+      const { data } = await getShared(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`, 1);
       for (const market of data) this.markets.set(market.id, market);
+      for (const id of ids) this.unknownMarkets[this.markets.has(id) ? 'delete' : 'add'](id);
       redraw();
     }
   }

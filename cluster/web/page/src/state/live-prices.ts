@@ -5,6 +5,7 @@ import type { Channels, LivePrice, Schemas, Score } from './contract';
 import { exchange } from './exchange';
 import type { Point } from './tickers';
 import { redraw } from '../parts/view';
+import { figure } from '../text/numbers';
 
 const UNUSED_MS = 15_000;
 const RELOAD_MS = 120_000; // the server thins out what the stream has added meanwhile
@@ -38,6 +39,14 @@ export function livePriceOf(series: string): LivePrice | undefined {
   return prices.get(series);
 }
 
+const places = new Map<string, number>();
+
+/** A source leaves out zeros at the end. A price that ticks keeps the most decimals that it has had. */
+export function liveFigure({ series, value }: LivePrice): string {
+  places.set(series, Math.max(places.get(series) ?? 0, value.split('.')[1]?.length ?? 0));
+  return figure(value, places.get(series));
+}
+
 export function scoreOf(event: number): Score | undefined {
   followScores();
   return scores.get(event);
@@ -57,7 +66,7 @@ export function courseOf(period: Schemas['SeriesPeriod']): Point[] {
   courses.set(name, Object.assign(course, { usedAt: elapsed() }));
   if (elapsed() >= course.dueAt && !document.hidden) {
     course.dueAt = elapsed() + RELOAD_MS;
-    getShared<Schemas['SourcePrices']>(`/v1/series/${encodeURIComponent(name)}/prices?from=${start}&to=${end}`, 2).then(
+    getShared(`/v1/series/${encodeURIComponent(name)}/prices?from=${start}&to=${end}`, 2).then(
       ({ data }) => {
         const newer = course.points.filter(([time]) => time > (data.at(-1)?.[0] ?? 0));
         course.points = [...data.map(([time, value]): Point => [time, Number(value)]), ...newer];

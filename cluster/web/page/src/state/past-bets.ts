@@ -2,7 +2,7 @@
 import { redraw } from '../parts/view';
 import { ascending, get } from './api';
 import { elapsed } from './clock';
-import type { List, Schemas } from './contract';
+import type { Schemas } from './contract';
 import { exchange, RECORDED_MS, RELOAD_MS } from './exchange';
 
 export type PastBet = Schemas['PastBet'];
@@ -23,9 +23,7 @@ exchange.listeners.add((event) => {
 export async function loadPastBets(markets: number[]): Promise<PastBet[]> {
   const found: PastBet[] = [];
   for (let at = 0; at < markets.length; at += AT_ONCE)
-    found.push(
-      ...(await get<List<PastBet>>(`/v1/past-bets?markets=${ascending(markets.slice(at, at + AT_ONCE))}`)).data,
-    );
+    found.push(...(await get(`/v1/past-bets?markets=${ascending(markets.slice(at, at + AT_ONCE))}`)).data);
   return found;
 }
 

@@ -1,7 +1,7 @@
 // Which markets were cancelled with a refund. Only play money has refunds, and one can follow a paid result.
 import { ascending, get } from './api';
 import { elapsed } from './clock';
-import type { CardMarket, Schemas } from './contract';
+import type { CardMarket } from './contract';
 import { playCurrency } from '../text/numbers';
 import { redraw } from '../parts/view';
 
@@ -30,7 +30,7 @@ export function isRefunded({ id, result }: Pick<CardMarket, 'id' | 'result'>): b
 async function load(): Promise<void> {
   const markets = ascending(wanted.splice(0, AT_ONCE));
   if (wanted.length) setTimeout(load);
-  const found = await get<Schemas['Refunds']>(`/v1/play/refunds?markets=${markets}`).catch(() => undefined);
+  const found = await get(`/v1/play/refunds?markets=${markets}`).catch(() => undefined);
   for (const { market } of found?.data ?? []) refunded.add(market);
   redraw();
   setTimeout(redraw, SHORTEST_PAUSE_MS);

@@ -9,20 +9,24 @@ declare const LANGUAGE_FILES: Record<string, string>;
 
 const PATIENCE_MS = 10_000;
 const VALUE = /\{(\d+)\}/;
-const site = document.querySelector<HTMLMetaElement>('meta[name=site]')?.content;
+const site = globalThis.document?.querySelector<HTMLMetaElement>('meta[name=site]')?.content;
 const foundersFiles: Record<string, string> = JSON.parse(site ?? '{}').languages ?? {};
 
 export const languages = [...new Set(['en', ...Object.keys({ ...LANGUAGE_FILES, ...foundersFiles })])];
 export let language = 'en';
+/** Whether the user or a link has named the language. Otherwise it is the browser's. */
+export let isChosen = false;
 
-function wantedLanguage(): string {
+function wantedLanguage(isKept: boolean): string {
   const address = new URL(location.href);
   const linked = address.searchParams.get('lang');
-  if (linked && languages.includes(linked)) stored.language = linked;
+  const isLinked = linked !== null && languages.includes(linked);
+  if (isLinked && isKept) stored.language = linked;
   const base = (tag: string): string => tag.split('-')[0]!;
   const offered = (tag = ''): string | undefined =>
     languages.find((one) => one === tag) ?? languages.find((one) => base(one) === base(tag));
-  return [stored.language, ...navigator.languages].map((tag) => offered(tag)).find(Boolean) ?? 'en';
+  isChosen = isLinked || Boolean(stored.language);
+  return [isLinked ? linked : stored.language, ...navigator.languages].map((tag) => offered(tag)).find(Boolean) ?? 'en';
 }
 
 /** The words between the values of a text, and the numbers of those values. */
@@ -46,10 +50,10 @@ async function loadLocale(tag: string): Promise<LocaleModule> {
   return { templates: Object.fromEntries(templates) };
 }
 
-/** If the file does not come, the page is English. */
-export async function loadLanguage(): Promise<void> {
+/** If the file does not come, the page is English. With `isKept`, a link's language holds for later visits. */
+export async function loadLanguage(isKept = true): Promise<void> {
   const { getLocale, setLocale } = configureLocalization({ sourceLocale: 'en', targetLocales: languages, loadLocale });
-  await setLocale(wantedLanguage()).catch(() => undefined);
+  await setLocale(wantedLanguage(isKept)).catch(() => undefined);
   document.documentElement.lang = language = getLocale();
 }
 

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import { now } from '../state/clock';
 import type { Card, CardMarket, Event, Market, Outcome, Side, Ticker } from '../state/contract';
 import { localTitle } from './local-titles';
-import { cents, chance, complement, decimal, dollars, playCurrency, shortTime, volume } from './numbers';
+import { cents, chance, complement, decimal, playCurrency, shortTime, volume, dollarsDown } from './numbers';
 import { isRefunded } from '../state/refunds';
 import { initialOf } from './visible-text';
 import { generatedName } from './generated';
@@ -56,7 +56,7 @@ export const subtitleOf = (event: Event): string =>
 
 /** What the markets of an event have traded. */
 export const tradedIn = (markets: Market[]): string =>
-  msg(str`${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} traded, at face value`);
+  msg(str`${volume(markets.reduce((sum, market) => sum + Number(market.volume), 0))} volume`);
 
 /** "starts 18:30" for a match, else "closes 11 Mar" or "closed 11 Mar"; empty without a time. */
 export function timeWords(
@@ -137,6 +137,16 @@ export function chanceOf({
   return high && Number(high) < Number(last) ? high : last;
 }
 
+export const hasOffers = ({ bid: low, ask: high }: Pick<Ticker, 'bid' | 'ask'>): boolean => Boolean(low || high);
+
+/** The chance as it is shown. Without offers, the last price may be far from the truth, so there is none. */
+export const liveChance = (market: Pick<Ticker, 'last_price' | 'bid' | 'ask'>): string | null =>
+  hasOffers(market) ? chanceOf(market) : null;
+
+/** What stands in place of a chance. */
+export const noChanceWords = (market: CardMarket): string =>
+  market.last_price === null ? msg('No price yet') : msg(str`No offers, last ${chance(market.last_price)}`);
+
 export const hasClosed = ({ state }: CardMarket): boolean => ['closed', 'resolved', 'voided'].includes(state);
 
 /** Whether it shows a result in place of prices. A market with a proposal is only halted until that is final. */
@@ -171,7 +181,7 @@ export const answerOf = (market: Omit<CardMarket, 'proposal'> & Partial<CardMark
 };
 
 export const payoutWords = (amount: string): string =>
-  Number(amount) ? msg(str`${dollars(amount)} was paid into your cash`) : msg('Your shares did not win');
+  Number(amount) ? msg(str`${dollarsDown(amount)} was paid into your cash`) : msg('Your shares did not win');
 
 /** "You won with Bergen"; empty for a payout that is no win, such as that of a cancelled match. */
 export function winWords(amount: string, market?: Market): string {
@@ -180,12 +190,14 @@ export function winWords(amount: string, market?: Market): string {
 }
 
 export const parlayResult = (paid: string): string =>
-  Number(paid) ? msg(str`Your parlay paid ${dollars(paid)}`) : msg('Your parlay did not win');
+  Number(paid) ? msg(str`Your parlay paid ${dollarsDown(paid)}`) : msg('Your parlay did not win');
 
 export function chanceView(market: Market): TemplateResult {
   if (isOver(market)) return html`<p class="chance decided"><b>${answerOf(market)}</b></p>`;
-  const price = chanceOf(market);
-  return html`<p class="chance"><b class="live">${price ? chance(price) : '–'}</b>${changeView(market)}</p>`;
+  const price = liveChance(market);
+  if (!price)
+    return html`<p class="chance"><b>–</b>${market.last_price ? html`<small>${msg('No offers')}</small>` : ''}</p>`;
+  return html`<p class="chance"><b class="live">${chance(price)}</b>${changeView(market)}</p>`;
 }
 
 /** How far the chance beside it has moved. That is not the last price if offers have moved since. */

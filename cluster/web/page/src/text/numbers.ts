@@ -1,13 +1,12 @@
 // How numbers and times look and are read. Exact sums come from the server; what is computed here is only shown.
 import { msg, str } from '@lit/localize';
 import { now } from '../state/clock';
-import { language } from './language';
-import { stored } from '../state/storage';
+import { isChosen, language } from './language';
 // The examples are those of an American visitor.
 const BROWSER = browsersLocale();
 /** Numbers and dates follow the page's language. An English page that nobody has chosen keeps the browser's formats. */
 const LOCALE =
-  language.split('-')[0] === BROWSER.language || (language === 'en' && !stored.language)
+  language.split('-')[0] === BROWSER.language || (language === 'en' && !isChosen)
     ? BROWSER
     : new Intl.Locale(language, { numberingSystem: 'latn' });
 type Amount = string | number;
@@ -54,7 +53,7 @@ export const typed = (value: Amount): string => decimal(Number(value)).replace('
 export const fixed = (value: number, places: number): string => value.toFixed(places).replace('.', POINT);
 
 /** The name of the play money; empty if the money is USDC. */
-export let playCurrency = document.querySelector<HTMLMetaElement>('meta[name="play-money"]')?.content ?? '';
+export let playCurrency = globalThis.document?.querySelector<HTMLMetaElement>('meta[name="play-money"]')?.content ?? '';
 export const usePlayCurrency = (name = ''): void => void (playCurrency = name);
 
 /** USDC, or the name of the play money. */
@@ -70,6 +69,10 @@ export const dollars = (value: Amount): string =>
 /** An amount without the name of play money, where room is short and the name is near. */
 export const bare = (value: Amount): string => minus((playCurrency ? parts : money).format(Number(value)));
 
+/** What somebody has or is promised is rounded down, so that the page never names more than there is. */
+export const dollarsDown = (value: Amount): string => dollars(wholeCents(value));
+export const bareDown = (value: Amount): string => bare(wholeCents(value));
+
 /** 4,870 */
 export const count = (value: number): string => whole.format(value);
 
@@ -80,9 +83,9 @@ export const bytes = (value: number): string => `${whole.format(value / 1e9)} GB
 export const fee = (value: Amount): string =>
   Number(value) > 0 && Number(value) < 0.01 ? `<${dollars(0.01)}` : dollars(value);
 
-/** +$7.20, −$9.00 or $0.00, and the class that colours it. */
+/** +$7.20, −$9.00 or $0.00, and the class that colours it. A gain is rounded down. */
 export const gain = (value: Amount, write = dollars): { text: string; tone: string } => {
-  const cents = Math.round(Number(value) * 100) / 100;
+  const cents = Number(value) > 0 ? wholeCents(value) : Math.round(Number(value) * 100) / 100;
   if (!cents) return { text: write(0), tone: '' };
   return { text: `${cents < 0 ? '' : '+'}${write(cents)}`, tone: cents < 0 ? 'down' : 'up' };
 };
@@ -141,8 +144,9 @@ export const read = (text: string, places = 2): number | undefined => {
     .normalize('NFKC')
     .replace(EASTERN_DIGIT, (digit) => String(digit.charCodeAt(0) % 16))
     .replace('٫', POINT)
+    .replace(playCurrency, '')
     .trim()
-    .replace(/^\$\s*|\s*[$¢]$/g, '');
+    .replace(/^(?:US)?\$\s*|\s*(?:(?:US)?\$|¢|USDC?)$/gi, '');
   if (!/\d/.test(digits)) return undefined;
   const [plain, grouped] = [PLAIN.exec(digits), GROUPED.exec(digits)];
   if (grouped && plain && grouped[2] !== GROUP) return undefined; // "1.000" could be one, or a thousand
@@ -166,7 +170,7 @@ export const withRest = (amount: number, all: number): number =>
   amount && Math.round(Math.abs(all - amount) * 1e6) < CENT_IN_MICROS ? all : amount;
 
 /** What stands in a field for all that there is, even if that is less than a cent. `withRest` gives it back. */
-export const typedAll = (all: number): string => typed(all && Math.max(0.01, Number(all.toFixed(2))));
+export const typedAll = (all: number): string => typed(all && Math.max(0.01, wholeCents(all)));
 
 /** Reads a price in cents or percent, or in dollars if it has their sign; undefined if it is none. */
 export const readPrice = (text: string): number | undefined => {
@@ -217,11 +221,22 @@ export function duration(ms: number): string {
   return days ? msg(str`${days} d ${hours} h`) : `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(all % 60)}`;
 }
 
-/** 97,123.456: a reading of a source, with all its digits. */
-export function figure(text: string): string {
+/** 1 minute, 3 hours: a length of time in its largest whole unit. */
+export function timeSpan(seconds: number): string {
+  const units = [
+    ['day', 86_400],
+    ['hour', 3_600],
+    ['minute', 60],
+  ] as const;
+  const [unit, size] = units.find(([, each]) => seconds && seconds % each === 0) ?? ['second', 1];
+  return (seconds / size).toLocaleString(LOCALE, { style: 'unit', unit, unitDisplay: 'long' });
+}
+
+/** 97,123.456: a reading of a source, with all its digits, and with at least `places` decimals. */
+export function figure(text: string, places = 0): string {
   const [, sign, digits, decimals] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
   if (!digits) return text;
-  return `${sign && '−'}${whole.format(Number(digits))}${decimals ? POINT + decimals.padEnd(2, '0') : ''}`;
+  return `${sign && '−'}${whole.format(Number(digits))}${decimals || places ? POINT + (decimals ?? '').padEnd(Math.max(2, places), '0') : ''}`;
 }
 
 /** 0x71C4…09aE */

@@ -6,7 +6,7 @@ import type { Market } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { pastBetOf } from '../state/past-bets';
 import { betName, fullNameOf, isCancelled, nameOf, winnerOf } from './market-words';
-import { dollars } from './numbers';
+import { dollars, dollarsDown } from './numbers';
 
 const HALF_A_CENT = 0.005;
 const LEG_SIGNS: Record<string, string> = { won: '✓ ', lost: '✕ ' };
@@ -33,7 +33,7 @@ export function ownResultWords(market: Market): string {
   if (!payout) return '';
   const held = (['yes', 'no'] as const).filter((outcome) => Number(payout[outcome]));
   const name = held.map((outcome) => betName(market, outcome)).join(` ${msg('and')} `);
-  const [stake, paid] = [dollars(payout.stake), dollars(payout.paid)];
+  const [stake, paid] = [dollars(payout.stake), dollarsDown(payout.paid)];
   if (!Number(payout.paid)) return msg(str`Your ${stake} on ${name} lost.`);
   return winnerOf(market.result) && !isCancelled(market)
     ? msg(str`Your ${stake} on ${name} won ${paid}.`)

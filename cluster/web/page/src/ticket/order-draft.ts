@@ -1,11 +1,9 @@
 // What a person has written into the ticket, and the order that it makes.
 import { msg, str } from '@lit/localize';
 import type { Market, NewOrder, Outcome, Side } from '../state/contract';
-import { ask, bid, otherSide } from '../text/market-words';
+import { ask, bid } from '../text/market-words';
 import { amountHint, cents, decimal, playCurrency, read, readPrice, shares } from '../text/numbers';
-import { exchange } from '../state/exchange';
 import { roomFor } from './price-room';
-import { offersFor } from './estimate';
 
 export type Kind = 'market' | 'limit';
 export type Unit = 'money' | 'shares';
@@ -20,6 +18,8 @@ export interface Draft {
   price: string;
   /** Shares that can be sold. */
   held: number;
+  /** What the order can take, best first. */
+  offers: [price: number, shares: number][];
 }
 
 export const LOT = 0.01;
@@ -38,27 +38,10 @@ export function feeEach({ fee }: Market, price: number, bps = Math.max(fee.taker
 export const largestFeeEach = (market: Market, limit: number): number =>
   feeEach(market, market.fee.shape === 'price_times_complement' ? Math.min(0.5, limit) : limit);
 
-/** Reads the amount of a bet. The page shows the cash rounded, and who types that figure means the cash. */
-export function readStake(text: string): number | undefined {
-  const [amount, cash] = [read(text), Number(exchange.balances?.cash ?? 0)];
-  return amount && amount === Number(cash.toFixed(2)) ? Math.min(amount, cash) : amount;
-}
-
-/** The account's shares that no open order holds. */
-export function freeShares(market: number, outcome: Outcome): number {
-  const position = exchange.position(market);
-  return position ? Number(position[outcome]) - Number(position[`${outcome}_locked`]) : 0;
-}
-
-/** How many shares of the other side an order can cancel out: the exchange turns each pair of YES and NO into cash. */
-export const oppositeShares = (market: number, { side, outcome }: Pick<NewOrder, 'side' | 'outcome'>): number =>
-  side === 'buy' && !freeShares(market, outcome) ? freeShares(market, otherSide(outcome)) : 0;
-
 /** How far from the best price the last offer is that the amount needs, among those within reach. */
-function depthNeeded({ market, outcome, side, unit, amount }: Draft, best: number): number {
-  const levels = offersFor(market.id, outcome, side);
+function depthNeeded({ side, unit, amount, offers }: Draft, best: number): number {
   let [left, depth] = [read(amount) ?? 0, 0];
-  for (const [price, count] of levels) {
+  for (const [price, count] of offers) {
     const distance = side === 'buy' ? price - best : best - price;
     if (left < ABOUT_ZERO || distance > REACH[playCurrency ? 'play' : 'real'] + ABOUT_ZERO) break;
     left -= unit === 'money' ? count * price : count;
@@ -92,7 +75,7 @@ export function stepPrice({ market, price }: Draft, direction: 1 | -1): string {
 
 /** Returns the order, or what is missing in a few words. */
 export function orderOf({ market, outcome, side, kind, unit, held, ...written }: Draft): NewOrder | string {
-  const amount = side === 'buy' && unit === 'money' ? readStake(written.amount) : read(written.amount);
+  const amount = read(written.amount);
   const price = readPrice(written.price);
   if (!amount) return amountHint(written.amount);
   if (price === undefined)

@@ -7,9 +7,10 @@ import { connect } from '../wallet/connect-dialog';
 import type { Market, NewOrder, Outcome, Side } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { afterBet } from '../play/member-parts';
-import { decimal, read, shortTime, typed } from '../text/numbers';
+import { decimal, read, typed } from '../text/numbers';
 import { MISSING } from '../parts/on-demand';
-import { type Draft, firstPrice, freeShares, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
+import { type Draft, firstPrice, type Kind, orderOf, type Unit, withSpareSize } from './order-draft';
+import { freeShares } from './own-shares';
 import { joining, mayJoin } from '../play/play';
 import { go } from '../frame/routes';
 import { delayOf, sentence } from './order-words';
@@ -39,7 +40,7 @@ import { needsApproval, TicketPreview } from './ticket-preview';
 import { needsDeposit, type Ticket } from './ticket-words';
 import { redrawNow, View } from '../parts/view';
 import { hasRealMoney, testWalletOnOffer, walletTrouble } from '../wallet/wallet';
-import { estimate } from './estimate';
+import { estimate, offersFor } from './estimate';
 import { hasDelay } from '../state/overload';
 import { frozenView, isFrozen } from '../frame/way-out';
 import { Sheet } from './sheet';
@@ -52,6 +53,12 @@ const OPEN = 'open ticket';
 const PLAY_AMOUNT = '100';
 
 type LeftOpen = { path: string; bet: string; side: Side; isGuiding: boolean; entered: Entered };
+
+/** The market of the ticket that was open on this page before a reload; 0 if none was. */
+export function marketLeftOpen(): number {
+  const left = draftOf<LeftOpen>(OPEN);
+  return left?.path === location.pathname ? parseInt(left.bet) : 0;
+}
 
 /** The slip of the sports page, whose single bets the ticket takes. */
 export interface Slip {
@@ -84,6 +91,9 @@ export class OrderTicket extends View {
 
   /** The user has asked for the bet, so the ticket leads from one missing step to the next. */
   @state() private isGuiding = false;
+  /** The page has moved on to the next period of a series, and the user has not yet chosen to bet on that. */
+  @state() private isNewPeriod = false;
+  #isTouched = false;
   #isAmountChosen = false; // otherwise it is the proposed one
   readonly #sheet = new Sheet(this, () => this.#closed());
   #isPriceFixed = false; // otherwise it follows the market
@@ -93,9 +103,15 @@ export class OrderTicket extends View {
     () => this.kind === 'market' && !this.#isPriceFixed,
   );
 
+  /** Whether the user is busy with this bet, so that the page must not move on to another. */
+  get isInUse(): boolean {
+    return this.#sheet.isOpen || this.#isTouched;
+  }
+
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy', spend = 0): void {
     this.#use();
+    this.isNewPeriod = false;
     if (side === 'sell' || side !== this.side) this.kind = 'market'; // a draft must not make an order wait unasked
     if (this.kind !== 'limit' || this.answer) this.#turn(side); // a limit price stays
     if (spend > 0 && side === 'buy') this.#enter({ kind: 'market', unit: 'money', amount: typed(spend) });
@@ -123,9 +139,9 @@ export class OrderTicket extends View {
 
   protected override firstUpdated(): void {
     const left = draftOf<LeftOpen>(OPEN);
-    if (left?.path !== this.#path) return;
+    if (left?.path !== this.#path || marketLeftOpen() !== this.market.id) return;
     this.open(left.side);
-    // A limit price of another period or side must be entered again.
+    // A limit price of another side must be entered again.
     const entered =
       left.bet === this.#bet
         ? left.entered
@@ -178,6 +194,7 @@ export class OrderTicket extends View {
   }
 
   readonly #use = (): void => {
+    this.#isTouched = true;
     if (mayJoin()) joining().catch(() => undefined);
   };
 
@@ -191,6 +208,7 @@ export class OrderTicket extends View {
       amount: this.amount,
       price: this.price,
       held: this.#held,
+      offers: offersFor(this.market.id, this.outcome, this.side),
     };
   }
 
@@ -268,8 +286,8 @@ export class OrderTicket extends View {
   protected override willUpdate(changes: PropertyValues<this>): void {
     const before = changes.get('market');
     if ((before && before.id !== this.market.id) || changes.has('outcome')) {
-      const isNextPeriod = before?.series && before.event !== this.market.event;
-      if (!isNextPeriod) this.#release();
+      this.isNewPeriod ||= Boolean(before?.series) && before!.event !== this.market.event;
+      this.#release();
       this.#isPriceFixed = false;
       if (this.side === 'sell') this.#isAmountChosen = false;
       else if (this.#isAmountChosen) this.#keepDraft();
@@ -330,7 +348,7 @@ export class OrderTicket extends View {
       ${amountField(ticket, this.#enter)} ${isDetailed ? priceField(ticket, this.#enter) : ''}
       <div class="end">
         <div class="last" ?inert=${Boolean(this.answer)}>
-          ${this.#hasUnreadEdit ? this.#editNotice() : this.#summary(ticket)}
+          ${this.isNewPeriod ? this.#periodNotice() : this.#hasUnreadEdit ? this.#editNotice() : this.#summary(ticket)}
         </div>
         <div class="answer" role="alert">${this.answer && this.#answerView(this.answer)}</div>
       </div>
@@ -344,7 +362,7 @@ export class OrderTicket extends View {
     const { order, preview } = ticket;
     event.preventDefault();
     // Enter in a field submits, too.
-    if (typeof order === 'string' || this.sending || this.answer || this.#hasUnreadEdit) return;
+    if (typeof order === 'string' || this.sending || this.answer || this.#hasUnreadEdit || this.isNewPeriod) return;
     const accepted = { ...withSpareSize(this.#preview.asShown(order), this.market), last_edit: this.lastEdit };
     if (!exchange.hasLostLogin && (testWalletOnOffer() || mayJoin()))
       void this.#sendWithPlayMoney(accepted, needOf(this.market, order, Number(order.shares ?? preview?.filled ?? 0)));
@@ -366,6 +384,11 @@ export class OrderTicket extends View {
     );
   }
 
+  #periodNotice(): TemplateResult {
+    return html`<p class="warning" role="status"><b>${msg('A new period has begun.')}</b></p>
+      <button type="button" @click=${() => this.open(this.side)}>${msg('Bet on this period')}</button>`;
+  }
+
   #editNotice(): TemplateResult {
     const confirm = (): void => {
       readEdits.set(this.market.event, this.lastEdit);
@@ -385,7 +408,6 @@ export class OrderTicket extends View {
   #answerView({ title, text, next = msg('New order') }: Report): TemplateResult {
     const { sent } = this;
     const isPlaced = /^[✓◐]/.test(title);
-    const period = sent?.market.id !== this.market.id && sent?.market.series;
     const [label, act] =
       sent && maySendAgain(sent)
         ? [msg('Send again (it counts once)'), () => sendAgain(sent)]
@@ -395,10 +417,7 @@ export class OrderTicket extends View {
             ? [msg('Done'), this.slip.left]
             : [next, () => this.#startAgain()];
     return html`<h3 aria-level=${this.#sheet.isOpen ? 2 : nothing}>${translatable(title)}</h3>
-      <p>
-        ${translatable(text)}
-        ${period ? msg(str`This order was for the period until ${shortTime(period.ends_at)}.`) : ''}
-      </p>
+      <p>${translatable(text)}</p>
       ${isPlaced ? afterBet() : ''}
       <button type="button" class="main" @click=${act}>${label}</button>`;
   }
@@ -428,11 +447,10 @@ export class OrderTicket extends View {
     try {
       if (isTest) await connect(testWalletOnOffer()!, need);
       else if (!(await (await joining()).joinAtOnce())) return; // that took a dialog, and prices may have moved
-      const hasMoved = this.market.event !== market.event && msg('The period ended while you joined.');
       const hasLeft =
         (!this.isConnected || this.market.id !== market.id) && msg('You left the order while you joined.');
       const isOld = elapsed() - tappedAt > JOINING_MS && msg('You have joined, but prices may have moved meanwhile.');
-      this.#show(sendOrder(order, market, hasMoved || hasLeft || isOld || ''));
+      this.#show(sendOrder(order, market, hasLeft || isOld || ''));
     } catch (error) {
       this.failure = { title: `✕ ${msg('Not placed')}`, text: walletTrouble(error), next: msg('Try again') };
     } finally {
@@ -450,6 +468,7 @@ export class OrderTicket extends View {
   }
 
   #closed(): void {
+    this.#isTouched = false;
     keepDraft(OPEN);
     if (this.sent?.state === 'done') forgetOrder(this.sent);
     else if (this.sent) this.#release();

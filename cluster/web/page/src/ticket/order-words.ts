@@ -3,8 +3,9 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, NewOrder, PlacedOrder, Preview, Side } from '../state/contract';
 import { betName, otherSide, sideName } from '../text/market-words';
-import { bare, dollars, gain, shares, typed } from '../text/numbers';
-import { type Draft, feeEach, largestFeeEach, LOT, oppositeShares } from './order-draft';
+import { bare, dollars, gain, shares, typed, bareDown, dollarsDown } from '../text/numbers';
+import { type Draft, feeEach, largestFeeEach, LOT } from './order-draft';
+import { oppositeShares } from './own-shares';
 import { withMarkup } from '../text/language';
 import { averageOdds, limitOdds } from '../text/odds';
 
@@ -69,14 +70,14 @@ export function payoutView({ market, outcome, side }: Draft, order?: NewOrder, s
   const view = (title: string, detail: unknown, figure: number): TemplateResult =>
     html`<dl class="payout">
       <dt>${title} <small>${detail}</small></dt>
-      <dd class="live">${count ? bare(figure) : '–'}</dd>
+      <dd class="live">${count ? bareDown(figure) : '–'}</dd>
     </dl>`;
   if (count && count <= oppositeShares(market.id, { side, outcome }))
     return view(msg('You receive'), msg(str`for ${shares(count)} ${sideName(market, otherSide(outcome))}`), count);
   if (least !== undefined && least < expected * (1 - WIDE_TOLERANCE))
     return view(
       buys ? msg(str`If ${name}, you get at least`) : msg('You receive at least'),
-      msg(str`About ${bare(expected)} at present prices`),
+      msg(str`About ${bareDown(expected)} at present prices`),
       least,
     );
   if (least !== undefined)
@@ -117,7 +118,9 @@ export function accepted(
     const pairs = Math.min(opposite, Number(placed.filled));
     const cost =
       placed.average_price && placed.total
-        ? msg(str`At ${averageOdds(placed.average_price)} on average: ${dollars(placed.total)} with the fee.`)
+        ? msg(
+            str`At ${averageOdds(placed.average_price)} on average: ${(order.side === 'buy' ? dollars : dollarsDown)(placed.total)} with the fee.`,
+          )
         : msg('The price follows in your history.');
     const sold = `${shares(pairs)} ${sideName(market, otherSide(order.outcome))}`;
     const paid = pairs

@@ -1,15 +1,13 @@
 // How much worse than the present offers a market order may fill. The ticket shows the result as its worst price.
 import { now } from '../state/clock';
 import type { Market } from '../state/contract';
-import { testWalletOnOffer } from '../wallet/wallet';
 
 const USUAL_ROOM = 0.02;
 const ROOM_IN_PLAY = 0.05;
-const MOST_ROOM = 0.2;
+/** An order that is not filled costs one more tap. One that fills far from the price on its button costs money. */
+const MOST_ROOM = 0.08;
 /** The age of a price on the screen, a person's reaction, and the order's way to the exchange. */
 const REACTION_MS = 2_000;
-/** A first bet with a test wallet also waits for its deposit. */
-const DEPOSIT_MS = 5_000;
 /** Two standard deviations, in log odds: the logistic curve of 1.7 x is close to the normal distribution of x. */
 const DEVIATIONS = 2 * 1.7;
 
@@ -19,7 +17,7 @@ export function roomFor(market: Market, price: number): number {
   if (!delay) return USUAL_ROOM;
   if (!series) return start && start > now() ? USUAL_ROOM : ROOM_IN_PLAY;
   // If a coin's price is a random walk, the chance moves with the root of the share of the remaining time that passes.
-  const waitMs = delay + REACTION_MS + (testWalletOnOffer() ? DEPOSIT_MS : 0);
+  const waitMs = delay + REACTION_MS;
   const move = DEVIATIONS * Math.sqrt(waitMs / Math.max(waitMs, series.ends_at - now()));
   const odds = (price / (1 - price)) * Math.exp(move);
   return Math.min(MOST_ROOM, Math.ceil(100 * (odds / (1 + odds) - price)) / 100 + USUAL_ROOM);

@@ -7,7 +7,7 @@ import type { Market, NewOrder, PlacedOrder } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { fullNameOf, sideName } from '../text/market-words';
 import { dollars, shares, shortTime } from '../text/numbers';
-import { oppositeShares } from './order-draft';
+import { oppositeShares } from './own-shares';
 import { accepted, sentence } from './order-words';
 import { remainderOf, together } from './remainder';
 import { linkReferrer } from '../portfolio/rewards';
@@ -139,7 +139,7 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
   try {
     await linkReferrer(); // after the first trade, it is too late
     const order = sent.first ? remainderOf(sent.order, sent.first)! : sent.order;
-    const placed = await post<PlacedOrder>('/v1/orders', order, sent.key, tappedAt);
+    const placed = await post('/v1/orders', order, sent.key, tappedAt);
     const isWanted = !hasCancelledAllSince(tappedAt) && sent.account === exchange.session?.account;
     if (!isFirst || sent.first || !isWanted || !remainderOf(order, placed)) return noteAnswer(sent, placed);
     Object.assign(sent, { first: placed, key: `${sent.key}-rest` });
@@ -173,7 +173,7 @@ async function transmit(sent: SentOrder, isFirst: boolean, tappedAt = elapsed())
 async function lookUp(sent: SentOrder): Promise<void> {
   if (lookedFor.has(sent)) return;
   lookedFor.add(sent);
-  const path = `/v1/placed-order?idempotency_key=${sent.key}&from=${Math.floor(sent.firstSentAt)}`;
+  const path = `/v1/placed-order?idempotency_key=${sent.key}&from=${Math.floor(sent.firstSentAt)}` as const;
   const mayAsk = (): boolean => sent.state === 'unknown' && sent.account === exchange.session?.account;
   // One miss is not enough: an order that has waited for a new leader runs a moment after the election.
   for (let misses = 0; sent.state !== 'done' && orders.includes(sent);) {
@@ -182,7 +182,7 @@ async function lookUp(sent: SentOrder): Promise<void> {
     const { lastSentAt } = sent;
     const age = now() - lastSentAt;
     try {
-      noteAnswer(sent, await get<PlacedOrder>(path));
+      noteAnswer(sent, await get(path));
     } catch (error) {
       misses = error instanceof Failure && error.code === 'not_found' ? misses + 1 : 0;
       if (misses < 2 || age < SETTLED_MS) continue;

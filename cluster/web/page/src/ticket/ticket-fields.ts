@@ -4,8 +4,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Market, OpenOrder, Outcome, Side } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { eventNameOf, nameOf, offerText, otherSide, priceText, sideName } from '../text/market-words';
-import { dollars, fee, playCurrency, shares, typed, wholeCents } from '../text/numbers';
-import { type Draft, type Kind, oppositeShares, stepPrice, type Unit } from './order-draft';
+import { dollars, fee, playCurrency, shares, typed, wholeCents, dollarsDown } from '../text/numbers';
+import { type Draft, type Kind, stepPrice, type Unit } from './order-draft';
+import { oppositeShares } from './own-shares';
 import { choice } from '../parts/tabs';
 import { lockedShares, noteOf, obstacleOf, offerOf, type Ticket } from './ticket-words';
 import { now } from '../state/clock';
@@ -13,7 +14,6 @@ import { lazyView } from '../parts/on-demand';
 import { Sheet } from './sheet';
 import { detailsView, isShort, payoutView, totals } from './order-words';
 import { hasRealMoney } from '../wallet/wallet';
-
 import { translatable } from '../text/translatable';
 import { language, withMarkup } from '../text/language';
 import { live } from 'lit/directives/live.js';
@@ -82,7 +82,7 @@ export function amountField(
   return html`<div>
     <div class="bar">
       <label for="amount"><b>${msg('Amount')}</b></label>
-      <small>${buys ? cash && msg(str`Cash ${dollars(cash)}`) : holding}</small>
+      <small>${buys ? cash && msg(str`Cash ${dollarsDown(cash)}`) : holding}</small>
     </div>
     <div class="amount">
       <input

@@ -7,7 +7,8 @@ import { elapsed } from '../state/clock';
 import type { Market, NewOrder, Preview } from '../state/contract';
 import { estimate } from './estimate';
 import { exchange } from '../state/exchange';
-import { type Draft, freeShares, orderOf } from './order-draft';
+import { type Draft, orderOf } from './order-draft';
+import { freeShares } from './own-shares';
 import { totals } from './order-words';
 import { untouchedMs } from '../state/attention';
 
@@ -76,7 +77,7 @@ export class TicketPreview {
     [this.#asked, this.#askedAt] = [key, elapsed()];
     this.stop();
     this.#timer = setTimeout(async () => {
-      const answer = await post<Preview>('/v1/orders/preview', order).catch(() => undefined);
+      const answer = await post('/v1/orders/preview', order).catch(() => undefined);
       if (key !== this.#asked) return;
       if (answer) this.#answer = { key, price: order.price, code: answer.code, message: answer.message };
       else this.#failed = key;

@@ -5,9 +5,10 @@ import { isBlocked, NEEDS_TERMS } from '../frame/access';
 import type { NewOrder, Preview } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { betName, isOver, sideName } from '../text/market-words';
-import { dollars, playCurrency, shares, shortTime } from '../text/numbers';
+import { dollars, playCurrency, shares, shortTime, dollarsDown } from '../text/numbers';
 import { odds } from '../text/odds';
-import { type Draft, oppositeShares } from './order-draft';
+import { type Draft } from './order-draft';
+import { oppositeShares } from './own-shares';
 import { delayOf, isShort, sentence } from './order-words';
 import { mayJoin } from '../play/play';
 import { refusalWords, REJECTIONS } from '../text/rejections';
@@ -57,8 +58,10 @@ export function offerOf(ticket: Ticket, total: number): string {
       return msg(str`Buy ${name} for up to ${dollars(budgetFor(market, order))}`);
     if (isOpenEnded) return msg(str`Sell up to ${shares(order.shares!)} ${name}`);
   }
-  if (side === 'sell' && kind === 'market') return msg(str`Sell ${name} for about ${dollars(total)}`);
-  return side === 'buy' ? msg(str`Buy ${name} for ${dollars(total)}`) : msg(str`Sell ${name} for ${dollars(total)}`);
+  if (side === 'sell' && kind === 'market') return msg(str`Sell ${name} for about ${dollarsDown(total)}`);
+  return side === 'buy'
+    ? msg(str`Buy ${name} for ${dollars(total)}`)
+    : msg(str`Sell ${name} for ${dollarsDown(total)}`);
 }
 
 /** Why the order cannot be sent now, in the few words that a button has room for. */
@@ -102,7 +105,7 @@ export function noteOf({ market, kind, order, preview, sending, isDetailed }: Ti
   // A preview would count the money that the waiting order has locked.
   if (sending && market.taker_delay_ms && kind === 'market')
     return msg('Orders wait briefly here, so that speed gives nobody an advantage.');
-  if (sending) return '';
+  if (sending || isOver(market)) return '';
   if (typeof order === 'string')
     return order === msg('Set a price') && kind === 'market'
       ? isDetailed

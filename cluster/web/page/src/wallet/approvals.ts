@@ -42,7 +42,7 @@ export const pageApproval = (): Approval | undefined =>
 export async function loadApprovals(): Promise<Approvals> {
   const account = exchange.session!.account!;
   const request = ++requests;
-  const value = await get<Approvals>('/v1/approvals');
+  const value = await get('/v1/approvals');
   // A late answer may be from before an approval.
   if (request > (known?.request ?? 0)) known = { account, value, request };
   forgetWithdrawalKeys();
@@ -74,9 +74,9 @@ function checkTerms(
  */
 export async function approve(wallet: Wallet, terms: object, sent?: () => void): Promise<Approval> {
   const owner = exchange.session!.address!;
-  const prepared = await post<Prepared>('/v1/approvals/prepare', terms);
+  const prepared = await post('/v1/approvals/prepare', terms);
   const { approval, chain_id: chain, transaction } = prepared;
-  if (wallet === passkeyWallet) checkTerms(prepared.typed_data.message, terms);
+  if (wallet === passkeyWallet) checkTerms((prepared as Prepared).typed_data.message, terms);
   if (chain) await prepareWallet(wallet, owner, chain);
   if (chain && transaction && signsByCode()) {
     const done = await approveByTransaction(wallet, prepared, sent);
@@ -90,7 +90,7 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
   const until = now() + SIGNED_PATIENCE_MS;
   for (;;) {
     try {
-      const done = await post<Approval>('/v1/approvals', { approval, signature });
+      const done = await post('/v1/approvals', { approval, signature });
       await loadApprovals();
       return done;
     } catch (error) {

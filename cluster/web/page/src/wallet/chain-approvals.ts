@@ -49,7 +49,7 @@ async function submitWhenFinal(whose: string, approval: string): Promise<Approva
     const kept = keptOf(whose).find((one) => one.approval === approval);
     if (whose !== owner()) throw new Error(msg('Your approval is on its way. Log in again to see it.'));
     try {
-      const done = await post<Approval>('/v1/approvals', { approval }); // it counts once, however often it is sent
+      const done = await post('/v1/approvals', { approval }); // it counts once, however often it is sent
       // Each transaction replaces what earlier ones have bound.
       change(whose, (all) => all.filter(({ since }) => since > (kept?.since ?? 0)));
       return done;

@@ -41,7 +41,8 @@ export function proposedBudget(need: Need): number {
   const used = Number(own?.spent ?? 0) + Number(own?.reserved ?? 0);
   const held = exchange.positions.reduce((sum, { yes, no }) => sum + Number(yes) + Number(no), 0);
   const sales = Math.max(held * HELD_SHARE, need.stake ? 0 : need.sale);
-  return Math.ceil((used + sales + roomForBets(need)) / STEP - 1e-9) * STEP;
+  const isSale = !need.stake && need.sale > 0; // who sells has not asked for room to buy
+  return Math.ceil((used + sales + (isSale ? 0 : roomForBets(need))) / STEP - 1e-9) * STEP;
 }
 
 /** A limit above the usual one ends after 24 hours, so that a thief can use it only once. So does one for a withdrawal. */

@@ -1,7 +1,7 @@
 // Wallets in the browser (EIP-1193, found by EIP-6963), passkeys, the test wallet of development chains, and logging in.
 import { msg } from '@lit/localize';
 import { Failure, post, reason } from '../state/api';
-import type { Schemas, Session } from '../state/contract';
+import type { Session } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { ABANDONED, codeOf, isOn, useNetwork } from './network';
 import { askWallet } from './prompts';
@@ -36,7 +36,7 @@ const testWallet: Wallet = {
   name: msg('Test wallet'),
   async request({ method, params = [] }) {
     const wallet = (stored.testWallet ??= Array.from(crypto.getRandomValues(new Uint8Array(16)), hexadecimal).join(''));
-    return (await post<Schemas['WalletAnswer']>('/v1/test-wallet', { wallet, method, params })).result;
+    return (await post('/v1/test-wallet', { wallet, method, params })).result;
   },
 };
 
@@ -134,10 +134,10 @@ function forget(wallet: Wallet): void {
 }
 
 async function signIn(wallet: Wallet, address: string, link?: string): Promise<Session> {
-  const { message } = await post<Schemas['ChallengeText']>('/v1/login/challenge', { address });
+  const { message } = await post('/v1/login/challenge', { address });
   const text = `0x${toHex(new TextEncoder().encode(message))}`;
   const signature = await wallet.request({ method: 'personal_sign', params: [text, address] });
-  const { signed_by_code: isByCode, ...session } = await post<Schemas['LoggedIn']>('/v1/login', {
+  const { signed_by_code: isByCode, ...session } = await post('/v1/login', {
     message,
     signature,
     link,
