@@ -114,8 +114,11 @@ export class EventPage extends View {
     const current = shown && this.follows && seriesOf(this.slug)?.current;
     if (!current || !this.isConnected) return;
     const isEnding = current.id !== shown.id || current.markets.every(({ result }) => result !== null);
-    if (isEnding && this.querySelector<OrderTicket>('order-ticket')?.isInUse)
+    const ticket = this.querySelector<OrderTicket>('order-ticket');
+    if (isEnding && ticket?.isInUse) {
+      ticket.handOver();
       return go(eventPath(shown.slug, { market: this.#chosen }), true);
+    }
     this.#event.value = current;
     const [next] = current.id === shown.id ? [] : leadingFirst(current.markets);
     if (next) this.#choose(next.id);

@@ -108,6 +108,11 @@ export class OrderTicket extends View {
     return this.#sheet.isOpen || this.#isTouched;
   }
 
+  /** The page leaves by itself, so a notice takes over the last order. */
+  handOver(): void {
+    this.#release(false);
+  }
+
   /** Shows the ticket, which is hidden on phones. */
   open(side: Side = 'buy', spend = 0): void {
     this.#use();
