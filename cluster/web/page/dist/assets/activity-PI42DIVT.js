@@ -1,0 +1,30 @@
+import{Ab as it,C as S,E as Q,F as U,L as X,Lb as nt,M as V,N as Z,O as D,Pb as mt,Rb as v,Sb as E,U as L,_ as C,a as s,aa as I,d as _,da as F,e as O,ea as tt,f as x,g as K,gc as lt,hc as ct,ka as et,ma as rt,n as A,na as ot,o as j,pa as $,pb as Y,s as M,sa as at,zb as st}from"./chunk-3F7Z6WTU.js";import{a as h,b as l,c as p,d as N,e as J,g as c,h as e,u as f}from"./chunk-XUZFRRU7.js";var B=864e5,ut={Day:B,Week:7*B,Month:30*B,All:1/0},b,w,y,T,P,dt,k=class extends A{constructor(){super(...arguments);p(this,P);this.range="All";p(this,b,0);p(this,w);p(this,y,new at(async()=>{let t=K();return{now:t,...await M(`/v1/profit?from=${Math.max(0,t-ut[this.range])}`)}}));p(this,T,({kind:t})=>{t!=="order_filled"&&t!=="payout"||(l(this,w)??N(this,w,setTimeout(()=>{N(this,w,void 0),l(this,y).start()},j(ot))))})}connectedCallback(){super.connectedCallback(),$.listeners.add(l(this,T)),l(this,y).start()}disconnectedCallback(){super.disconnectedCallback(),$.listeners.delete(l(this,T)),clearTimeout(l(this,w))}render(){return s`<section class="panel profit" aria-label=${e("Realized profit")}>
+      ${l(this,y).show(t=>J(this,P,dt).call(this,t),2)}
+    </section>`}};b=new WeakMap,w=new WeakMap,y=new WeakMap,T=new WeakMap,P=new WeakSet,dt=function({data:t,now:a}){N(this,b,Math.max(l(this,b),a-(t[0]?.[0]??a)));let i=Number(t[0]?.[1]??0),m=[],u=(n,d)=>m.push([Math.max(n,(m.at(-1)?.[0]??0)+1),d]);for(let[n,d]of t)m.length&&u(n-1,m.at(-1)[1]),u(n,Number(d)-i);return m.length&&u(a,m.at(-1)[1]),s`<div class="bar">
+        <h2>${e("Profit from sales and payouts")}</h2>
+        ${nt("profit-range",ut,l(this,b),this.range,n=>{this.range=n,l(this,y).start()})}
+      </div>
+      ${t.length>1?s`<price-chart .scale=${mt} .lines=${[{name:e("Profit"),chosen:!0,points:m}]}></price-chart>`:s`<small>${e("Profit counts here when you sell shares or they are paid out.")}</small>`}`},h([x()],k.prototype,"range",2),k=h([_("profit-chart")],k);function yt({state:o,batch:r,transaction:t,explorer_url:a}){return t?a?s`<a href=${a} title=${t} target="_blank" rel="noopener noreferrer"
+        >${e(c`Transaction ${C(t)}`)}</a
+      >`:s`${f(c`Transaction ${s`<code translate="no">${t}</code>`}`)}`:s`${o==="posted"||o==="final"?f(c`Settled in batch ${r}.`):e("Not on the chain yet.")}`}var R,G,W,g=class extends A{constructor(){super(...arguments);p(this,R);this.order="";this.logIndex="0";p(this,W,async()=>{let t=l(this,R,G),a=(await M(t).catch(()=>{}))?.data;this.answer={path:t,batches:a&&[...new Map(a.map(i=>[i.batch,i])).values()]}})}render(){if(!$.status?.vault)return s``;let t=this.answer?.path===l(this,R,G)?this.answer:void 0,a=t?.batches?.length&&t.batches.every(({transaction:i})=>i);return s`<small aria-live="polite">
+      ${t&&(t.batches?.map(i=>s`${yt(i)} `)??e("It cannot be read at the moment."))}
+      ${a?"":s`<button class="plain link" @click=${l(this,W)}>${t?e("Check again"):e("Transaction")}</button>`}
+    </small>`}};R=new WeakSet,G=function(){return`/v1/orders/${this.order}/settlements?log_index=${this.logIndex}`},W=new WeakMap,h([O()],g.prototype,"order",2),h([O({attribute:"log-index"})],g.prototype,"logIndex",2),h([x()],g.prototype,"answer",2),g=h([_("settlement-link")],g);var z=(o,r)=>o.reduce((t,a)=>t+Number(r(a)),0);function gt(o){return lt(o,r=>r.order_id??r).map(r=>{if(r.length===1)return r[0];let t=z(r,i=>i.shares),a=z(r,i=>Number(i.price)*Number(i.shares))/t;return{...r[0],shares:D(t),price:a.toFixed(3),amount:D(z(r,i=>i.amount))}})}function le(o,r){let t=ct(r,o);return o.length?s`<table class="wide">
+    <thead>
+      <tr>
+        <th>${e("What")}</th>
+        <th>${e("Cash")}</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${gt(o).map(a=>s`<tr>
+            <td>
+              ${t.has(a)?bt(t.get(a)):wt(a)}<small>${L(a.time)}</small>${a.order_id&&s`<settlement-link order=${a.order_id}></settlement-link>`}
+            </td>
+            <td>${X(a.amount,U).text}</td>
+          </tr>`)}
+    </tbody>
+  </table>`:s`<p class="empty">
+      ${S?e("Nothing yet. Every trade, payout and grant is shown here."):e("Nothing yet. Every trade, payout, deposit and withdrawal is shown here.")}
+    </p>`}var ht={get deposit(){return S?e("Play money"):e("Deposit")},fee_received:e("Fee received"),convert:e("NO became cash and other answers"),merge_outcomes:e("YES of all answers became cash"),shares_moved:e("Shares moved"),brought_forward:e("From before this history")},bt=({due:o,markets:r})=>s`${o>0?e("Cancelled: your loss was refunded"):e("Cancelled: your gain was taken back")}<br />${st(r)}`;function wt(o){let{kind:r,side:t,outcome:a,shares:i,price:m,amount:u}=o,n=o.market?$.markets.get(o.market):void 0;if(o.parlay)return s`${kt(o)} ${it(o.parlay)}`;if(r==="withdrawal")return vt(Number(u));if(r==="transfer")return Number(u)<0?e("Given to your agent"):e("Back from your agent");if(r==="redeem")return s`${Tt(o,n)} ${E(n)}${ft(o.market)}`;if(r==="fill"&&a&&i&&m){let[q,H]=[v(n,a,i),I(m)];return s`${f(t==="buy"?c`Bought ${q} at ${H}`:c`Sold ${q} at ${H}`)}
+    ${E(n)}`}let d=`${V(i??0)} ${F(n,"yes")} ${e("and")} ${V(i??0)} ${F(n,"no")}`,$t={...ht,split:e(c`Cash became ${d}`),merge:e(c`${d} became cash`)}[r];return s`${$t??(Number(u)<0?e("Paid"):e("Received"))} ${E(n)}`}function vt(o){if(o>0)return e("Withdrawal came back");if(S)return e("Taken back by a moderator");let r=$.session?.address;return r?e(c`Withdrawal to ${C(r)}`):e("Withdrawal")}function kt({kind:o,amount:r,price:t,parlay:a}){return o==="parlay_payout"?s`${rt(r)}${ft(a)}`:o==="parlay_bet"?e(c`Parlay placed at ${I(t)}`):o==="parlay_cash_out"?e("Parlay cashed out"):ht[o]??e("Your parlay")}function ft(o){let r=Y(o)?.payout;return r?s`<small>${e("Stake")} ${Q(r.stake)}</small>`:""}function Tt({market:o,price:r,shares:t,amount:a},i){let m=et(r);if(m&&Number(a))return s`${f(c`Paid out ${v(i,m,a)}`)}`;if(m&&t)return s`${f(c`Lost ${v(i,tt(m),t)}`)}`;let u=Y(o)?.payout;if(!u||!r)return e("Paid out");let n=Number(u.yes)>=Number(u.no)?"yes":"no",d=Z(n==="yes"?r:1-Number(r));return s`${f(c`Paid out ${v(i,n,u[n])} at ${d}`)}`}export{le as activityView};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-GNG7FLKG.js";import"./chunk-IR4NTGMI.js";import"./chunk-IVD5BUGN.js";import"./chunk-SWLZOS3K.js";import"./chunk-6B5VW6FX.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

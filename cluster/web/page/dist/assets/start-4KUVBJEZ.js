@@ -1,1 +1,0 @@
-import{h as o,r as t}from"./chunk-6B5VW6FX.js";t().then(()=>{document.querySelector(".old-browser").textContent=o("This browser is too old to show the page correctly. Update it before you bet.")}).then(()=>import("./main-IVQKL5HO.js")).catch(e=>{throw document.querySelector("quorumbook-page").textContent=o("A part of this page did not load. Load the page again."),e});
