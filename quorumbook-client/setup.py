@@ -1,6 +1,5 @@
-"""Build the client alone; `sources.py` says which modules it has, pyproject.toml has the rest."""
+"""Build the client alone; `client_package/sources.py` says what it has and requires."""
 
-import re
 import sys
 import tomllib
 from pathlib import Path
@@ -9,14 +8,11 @@ from shutil import rmtree
 from setuptools import setup
 from setuptools.command.build_py import build_py
 
-sys.path.insert(0, str(Path(__file__).resolve().parent))
-from sources import SOURCES, copy_sources, file_of
-
-NEEDED = {"blake3", "msgspec", "mypy_extensions", "pynacl"}
-WALLET = {"btclib-secp256k1"}
-KECCAK = "pycryptodome>=3.20"  # Unlike the nodes' safe-pysha3, it has wheels for Windows and macOS.
-WEB = ["certifi", "httpx2>=2.18", "websockets>=15"]
-"""The whole project has them through its extras. Python on macOS has no authorities of its own."""
+SHARED = Path(__file__).resolve().parents[1] / "cluster/runtime/client_package"
+if not SHARED.is_dir():
+    sys.exit("quorumbook-client: build it in a whole checkout, whose sources it takes")
+sys.path.insert(0, str(SHARED))
+from sources import SOURCES, copy_sources, requirements  # noqa: E402
 
 
 class BuildClient(build_py):
@@ -33,24 +29,14 @@ class BuildClient(build_py):
         return []
 
 
-def chosen(names: set[str], requirements: list[str]) -> list[str]:
-    """Return the requirements of the whole project that are for `names`."""
-    return [one for one in requirements if re.split(r"[^\w-]", one)[0] in names]
-
-
-if not file_of("quorumbook.client"):
-    sys.exit("quorumbook-client: build it in a whole checkout, whose sources it takes")
 if "editable_wheel" in sys.argv:
     sys.exit("quorumbook-client: cannot be editable; use `pip install -e .` for the whole project")
 project = tomllib.loads((SOURCES / "pyproject.toml").read_text("utf-8"))["project"]
+needed, extras = requirements(project["dependencies"], project["optional-dependencies"])
 setup(
     version=project["version"],
     packages=["quorumbook"],
-    install_requires=[*chosen(NEEDED, project["dependencies"]), *WEB],
-    extras_require={
-        "wallet": [*chosen(WALLET, project["dependencies"]), KECCAK],
-        "agent": project["optional-dependencies"]["agent"],
-        "postgresql": project["optional-dependencies"]["postgresql"],
-    },
+    install_requires=needed,
+    extras_require=extras,
     cmdclass={"build_py": BuildClient},
 )

@@ -52,8 +52,8 @@ def serve(
     allowed = [_origin(one) for one in origins]
     if not (find_spec("mcp") and find_spec("prometheus_client")):
         raise StartError(
-            "the MCP server needs more packages: pip install './quorumbook-client[agent]', "
-            "or '.[agent]' for the whole project"
+            "the MCP server needs more packages: install quorumbook-client[agent] as the "
+            "exchange's page shows under Agents, or '.[agent]' for the whole project"
         )
     with suppress(KeyboardInterrupt):
         asyncio.run(

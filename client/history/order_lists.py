@@ -1,7 +1,8 @@
 """Finds an account's orders, without reading all the others that it has placed.
 
-A market maker has millions. Their only index is the primary key, because a second one would slow
-the recording of every order. Order IDs rise with time, so a period is a range of that key.
+A market maker has millions. Only the primary key has all of them, because a second such index
+would slow the recording of every order. Order IDs rise with time, so a period is a range of that
+key.
 """
 
 from __future__ import annotations

@@ -27,7 +27,7 @@ from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.python_version import why_python_leaks
 
 WITH_MIGRATIONS: Final = {
-    "client.history": "activity parlays proposals revenue schema source totals",
+    "client.history": "activity ended_orders parlays proposals revenue schema source totals",
     "cluster.runtime.catalogue": "change_log gas_days heartbeats "
     "key_uses key_wallets live_prices live_scores "
     "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "

@@ -19,6 +19,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
+BUILDER = "cluster/runtime/client_package"
 NEEDED = ("_cffi_backend", "blake3", "msgspec", "mypy_extensions", "nacl")
 PROGRAM = """\
 import asyncio, os, random, subprocess, sys, tempfile, uuid  # Each has code for Windows.
@@ -48,7 +49,7 @@ except ImportError as error:
 def clone_without_links(folder: Path) -> Path:
     """Copy the client's sources as git does on Windows, where a link becomes a text file."""
     skipped = shutil.ignore_patterns("__pycache__", "*.so")
-    for name in ("client", "config", "node", "quorumbook", "quorumbook-client"):
+    for name in ("client", "config", "node", "quorumbook", "quorumbook-client", BUILDER):
         shutil.copytree(ROOT / name, folder / name, symlinks=True, ignore=skipped)
     shutil.copy(ROOT / "LICENSE", folder)
     for link in filter(Path.is_symlink, list((folder / "quorumbook").iterdir())):
@@ -65,7 +66,7 @@ def packages(tmp_path_factory: pytest.TempPathFactory) -> Path:
     venv.create(folder, with_pip=False)
     (found,) = folder.glob("lib/python3*/site-packages")
     clone = clone_without_links(tmp_path_factory.mktemp("clone"))
-    subprocess.run([sys.executable, clone / "quorumbook-client" / "sources.py", found], check=True)
+    subprocess.run([sys.executable, clone / BUILDER / "sources.py", found], check=True)
     for name in NEEDED:
         spec = find_spec(name)
         assert spec is not None
@@ -111,7 +112,7 @@ def test_client_package_trades_on_imitated_windows(packages: Path, tmp_path: Pat
 
 
 def test_wallet_extra_has_all_that_a_wallet_imports(packages: Path, tmp_path: Path) -> None:
-    setup = (ROOT / "quorumbook-client" / "setup.py").read_text()
+    setup = (ROOT / BUILDER / "sources.py").read_text()
     (line,) = re.findall(r"WALLET = (.*)", setup)
     for name in (*ast.literal_eval(line), "pycryptodome", "cffi", "pycparser"):
         installed = distribution(name)

@@ -13,6 +13,7 @@ from quorumbook.client.history.moments import Moment as Moment
 from quorumbook.client.history.moments import read_recorded_index
 from quorumbook.client.history.queries import lists
 from quorumbook.client.history.queries.accounts import AccountQueries
+from quorumbook.client.history.queries.activity import ActivityQueries
 from quorumbook.client.history.queries.markets import MarketQueries
 from quorumbook.client.history.record_lists import LIMIT_MOST as LIMIT_MOST
 from quorumbook.client.history.revenue import Revenue, read_revenue
@@ -26,7 +27,7 @@ QUERY_LIMITS: Final = WaitLimits(statement=600.0)
 """A ranking or an export may read a whole table."""
 
 
-class History(lists.ListQueries, MarketQueries, AccountQueries):
+class History(ActivityQueries, MarketQueries, AccountQueries):
     """Reads a history. Its methods block, and several threads can use it at once.
 
     Prices are in units of 0.0001 USDC, sizes in lots of 0.01 share, money in micro-USDC, and times

@@ -10,6 +10,16 @@ from quorumbook.client.web.values import ProfitPoint, Time
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AgentHolding:
+    """An agent's shares of one side of a market, and what they count as."""
+
+    market: int
+    outcome: str
+    shares: Decimal
+    value: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Subaccount:
     """The money of an approval's own subaccount."""
 
@@ -19,6 +29,8 @@ class Subaccount:
     positions_value: Decimal
     result: Decimal
     shares_without_bid: Decimal | None = None
+    name: str = ""
+    holdings: list[AgentHolding] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,12 +65,20 @@ class Approval:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AgentName:
+    """An agent's subaccount, and the label that its key had at the time."""
+
+    account: int
+    name: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Activity:
-    """A change of the account's cash or shares. `amount` is what the cash changed by."""
+    """Something that has happened to the account. `amount` is what the cash changed by."""
 
     kind: str
     time: Time
-    log_index: int
+    log_index: int | None
     market: int | None
     side: str | None
     outcome: str | None
@@ -68,6 +88,13 @@ class Activity:
     amount: Decimal
     order_id: str | None = None
     parlay: int | None = None
+    id: str = ""
+    liquidity: str | None = None
+    stake: Decimal | None = None
+    profit: Decimal | None = None
+    reason: str | None = None
+    season: str | None = None
+    agent: AgentName | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

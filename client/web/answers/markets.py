@@ -53,6 +53,7 @@ class Status:
     history_loading: bool = False
     pause: str | None = None
     settlers_silent: bool = False
+    client_package: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,6 +133,16 @@ class Note:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FinalScore:
+    """How a match has ended. The teams are in the order of its event's title."""
+
+    home: str
+    away: str
+    home_score: int
+    away_score: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Market:
     """A market. `result` is what a YES share pays, once that is final."""
 
@@ -184,6 +195,9 @@ class Market:
     range: ValueRange | None = None
     notes: list[Note] | None = None
     stage: str | None = None
+    final_score: FinalScore | None = None
+    final_value: Decimal | None = None
+    match_event: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -55,11 +55,22 @@ class CatalogueError(ValueError):
     """An entry cannot be like that; the message says why."""
 
 
-class KeptText(msgspec.Struct):
+class FinalScore(msgspec.Struct, frozen=True):
+    """How a match has ended. The teams are in the order of its event's title."""
+
+    home: str
+    away: str
+    home_score: int
+    away_score: int
+
+
+class KeptText(msgspec.Struct, omit_defaults=True):
     """A text that the column `evidence` keeps under its hash."""
 
     price: int
     text: str
+    score: FinalScore | None = None
+    """It is not in the text: resolvers must agree on that, and a score may be corrected."""
 
 
 class Subjects(NamedTuple):
@@ -247,7 +258,13 @@ def hide_earlier_texts(
 
 
 def write_evidence(
-    transaction: Transaction, market: int, subjects: Subjects, digest: bytes, text: str, price: int
+    transaction: Transaction,
+    market: int,
+    subjects: Subjects,
+    digest: bytes,
+    text: str,
+    price: int,
+    score: FinalScore | None = None,
 ) -> None:
     """Keep the text behind the hash of a proposal or an attestation."""
     transaction.lock("web_catalogue")
@@ -256,8 +273,9 @@ def write_evidence(
         known = msgspec.json.decode(written, type=dict[str, KeptText])
     except msgspec.DecodeError, RecursionError:  # It has none, or a thief has written it.
         known = {}
-    wanted = KeptText(price, text)
-    if known.get(digest.hex()) != wanted:
+    kept = known.get(digest.hex())
+    wanted = KeptText(price, text, score or (kept.score if kept else None))
+    if kept != wanted:
         known[digest.hex()] = wanted
         changes = {"evidence": msgspec.json.encode(known).decode()}
         write_entry(transaction, Kind.MARKET, market, changes, subjects, is_original=True)

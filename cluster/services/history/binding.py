@@ -5,7 +5,16 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING
 
-from quorumbook.client.history import activity, parlays, proposals, revenue, schema, source, totals
+from quorumbook.client.history import (
+    activity,
+    ended_orders,
+    parlays,
+    proposals,
+    revenue,
+    schema,
+    source,
+    totals,
+)
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
@@ -26,6 +35,7 @@ def create_tables(database: Database) -> None:
     database.migrate(activity.SCHEMA, activity.MIGRATIONS)
     database.migrate(parlays.SCHEMA, parlays.MIGRATIONS)
     database.migrate(proposals.SCHEMA, proposals.MIGRATIONS)
+    database.migrate(ended_orders.SCHEMA, ended_orders.MIGRATIONS)
     database.migrate(expiry.SCHEMA, expiry.MIGRATIONS)
 
 

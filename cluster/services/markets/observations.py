@@ -3,6 +3,7 @@
 from typing import Final
 
 from quorumbook.cluster.runtime.catalogue.tables import (
+    FinalScore,
     Kind,
     Subjects,
     own_entry,
@@ -33,11 +34,19 @@ class Observations:
                     transaction, Kind.MARKET, listed.number, changes, subjects, is_original=True
                 )
 
-    def evidence(self, cluster_id: bytes, listed: Listed, text: str, price: int) -> None:
+    def evidence(
+        self,
+        cluster_id: bytes,
+        listed: Listed,
+        text: str,
+        price: int,
+        score: FinalScore | None = None,
+    ) -> None:
         """Keep the text whose hash is attested, and the price of YES that it speaks for."""
         subjects = _subjects(cluster_id, listed)
         with self._catalogue.writing() as transaction:
-            write_evidence(transaction, listed.number, subjects, evidence_hash(text), text, price)
+            digest = evidence_hash(text)
+            write_evidence(transaction, listed.number, subjects, digest, text, price, score)
 
     def repair(self, cluster_id: bytes, listed: Listed) -> None:
         """Say that a market's source is repaired, and how."""

@@ -22,6 +22,7 @@ from quorumbook.cluster.services.web.adapters.forkast.routes import OPERATIONS a
 from quorumbook.cluster.services.web.adapters.forkast.routes import forkast_routes
 from quorumbook.cluster.services.web.adapters.polymarket.routes import OPERATIONS as CLOB_OPERATIONS
 from quorumbook.cluster.services.web.adapters.polymarket.routes import clob_routes
+from quorumbook.cluster.services.web.client_download import client_route
 from quorumbook.cluster.services.web.health import health_routes
 from quorumbook.cluster.services.web.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.http.headers import combine
@@ -42,6 +43,7 @@ from quorumbook.cluster.services.web.reference import STYLE, make_page
 from quorumbook.cluster.services.web.routes import (
     access,
     account,
+    activity,
     approvals,
     breaks,
     catalogue_editing,
@@ -85,7 +87,7 @@ from quorumbook.cluster.services.web.settings import origin_of
 
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),
-    *(public, past_operations, past_bets, past_books, past_orders, portfolio),
+    *(public, past_operations, activity, past_bets, past_books, past_orders, portfolio),
     *(statement, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),
@@ -111,6 +113,7 @@ def all_routes(services: Services, pages: Path) -> list[Route]:
         _described("/v1/openapi.json", msgspec.json.encode, "application/json", services),
         _described("/docs", lambda one: make_page(one).encode(), "text/html", services),
         _fixed("/docs/reference.css", STYLE.encode(), "text/css"),
+        client_route(installed_version()),
         Route("/v1/pictures/{name}", _pictures(services)),
         Route("/{path:path}", Pages(pages, services), methods=["GET"]),
     ]

@@ -49,6 +49,7 @@ from quorumbook.cluster.services.web.views.about import (
     SeriesPeriod,
     TextChange,
 )
+from quorumbook.cluster.services.web.views.endings import endings_in
 from quorumbook.config.json_text import decode_json
 
 __all__ = ["LOST", "Catalogue", "CatalogueError", "Kind", "Subjects", "slug_of"]
@@ -114,6 +115,7 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         # Whoever rewrites a title in the database can rewrite its record of changes, too.
         others = (one for one in changes if one.field != "title")
         changes = (TextChange("title", name, int(entry["changed_at"] or 0) // MS), *others)
+    kept = decode_json(entry["evidence"] or "{}")
     period, rule = None, decode_json(entry["resolver_rule"] or "{}")
     sides, title = checked_names(name, title, rule)
     if entry["series"]:
@@ -133,9 +135,10 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         game_start_ns=int(entry["game_start"] or 0),
         evidence=tuple(
             (one["price"], Evidence(digest, one["text"]))
-            for digest, one in decode_json(entry["evidence"] or "{}").items()
+            for digest, one in kept.items()
             if not digest.startswith((RULES_PREFIX, NOTE_PREFIX))
         ),
+        endings=dict(endings_in(kept)),
         note_texts=note_texts(entry),
         changes=changes,
         up_or_down=bool(period and rule.get("starts")) and is_up_or_down(name),

@@ -83,10 +83,13 @@ class Pages:
         if path.startswith("v1/"):
             raise HTTPException(404)
         hop = scope["client"][0] if scope["client"] else ""
-        answer = await self._answer(path, combine(scope["headers"]), hop)
+        query = scope["query_string"].decode("latin-1")
+        answer = await self._answer(path, query, combine(scope["headers"]), hop)
         await answer(scope, receive, send)
 
-    async def _answer(self, path: str, asked: Mapping[bytes, bytes], hop: str) -> Response:
+    async def _answer(
+        self, path: str, query: str, asked: Mapping[bytes, bytes], hop: str
+    ) -> Response:
         services, content = self._services, self._files.get(path)
         if content is not None and path != "index.html":
             # Names below assets/ change with their content.
@@ -110,7 +113,7 @@ class Pages:
                 await services.read_queue.turn_of_visitor(visitor.name)
             except Problem as problem:
                 return _come_again(problem)
-        tags = await preview_tags(services, path, self._appearance)
+        tags = await preview_tags(services, path, self._appearance, query)
         page = index.plain.replace(_ICON, self._tags.encode())
         page = page.replace(_TITLE, tags.encode())
         if _PAGES.fullmatch(path):

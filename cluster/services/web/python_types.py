@@ -29,13 +29,15 @@ _AMOUNTS: Final = frozenset(
     max_payout min_price min_stake no no_locked no_max_payout no_price open_interest paid payout
     positions_value price profit remaining reserved rested result returned shares shares_without_bid
     spent stake tick total value volume withdrawing without_bid yes yes_locked yes_max_payout
-    yes_price agents_profit agents_value parlays_value realized to_win number""".split()  # noqa: SIM905 - shorter
+    yes_price agents_profit agents_value parlays_value realized to_win number
+    final_value""".split()  # noqa: SIM905 - shorter
 )
 _TEXTS: Final = frozenset(
     """address away before category client_order_id clock currency description event_name
     funding_url hash home id interval kind label last_side liquidity log_name name order_id
     parlay_state period picture play_currency previous price_to_beat reason rpc rules rules_hash
-    shape sides slug source source_url state status successor text usdc winner withdrawal""".split()  # noqa: SIM905 - shorter
+    shape sides slug source source_url state status successor text usdc winner withdrawal
+    client_package season""".split()  # noqa: SIM905 - shorter
 )
 """A new field must be added here or above, so that no amount stays a text by mistake."""
 _SUMMARY_MAX: Final = 90

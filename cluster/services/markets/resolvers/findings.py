@@ -4,6 +4,7 @@ import json
 from decimal import Decimal
 from typing import NamedTuple
 
+from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.markets.model import Rule, evidence_hash
 from quorumbook.cluster.services.markets.resolvers.reading import (
@@ -28,6 +29,8 @@ class Finding(NamedTuple):
 
     price: int
     text: str
+    score: FinalScore | None = None
+    """Of a match, for display."""
 
     @property
     def evidence(self) -> bytes:
@@ -94,9 +97,10 @@ def no_result(rule: Rule, reason: str) -> Finding:
 
 
 def match_finding(source: str, match: str, payout: Payout) -> Finding:
-    """Return the result of a match. It has no score: that may change while the winner stays."""
+    """Return the result of a match. Its text has no score, which may change after the end."""
     facts = {"source": source, "match": match, "outcome": payout.reason}
-    return _finding(payout.price, facts | {"result": _pays(payout.price)})
+    finding = _finding(payout.price, facts | {"result": _pays(payout.price)})
+    return finding._replace(score=payout.score)
 
 
 def _finding(price: int, facts: dict[str, str]) -> Finding:

@@ -33,7 +33,7 @@ class CataloguePublisher:
     def evidence(self, cluster_id: bytes, listed: Listed, finding: Finding) -> None:
         """Show the text whose hash is attested."""
         write = self._observations.evidence
-        self._add(partial(write, cluster_id, listed, finding.text, finding.price))
+        self._add(partial(write, cluster_id, listed, finding.text, finding.price, finding.score))
 
     def repair(self, cluster_id: bytes, listed: Listed) -> None:
         """Show that another address is read than the one that was sold."""

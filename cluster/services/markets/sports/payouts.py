@@ -3,6 +3,7 @@
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.runtime.catalogue.lines import Line, LineKind
+from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.services.markets.model import Match
 from quorumbook.cluster.services.markets.resolvers.reading import SourceFailedError
 from quorumbook.cluster.services.markets.safeguards import HALF
@@ -26,6 +27,8 @@ class Payout(NamedTuple):
 
     price: int
     reason: str
+    score: FinalScore | None = None
+    """What bettors are shown as the cause, if the match was played out."""
 
 
 def without_result(match: Match, reason: str) -> Payout:
@@ -51,19 +54,37 @@ def payout(match: Match, fixture: Fixture, now_ns: int) -> Payout | None:
         reason = "the match was not played by the deadline"
     if not reason and not fixture.result:
         return None
+    # The provider may have swapped home and away since the match was listed.
+    is_swapped = fixture.has_teams(match.teams) and fixture.teams[0].digest != match.teams[0]
+    listed = fixture.swapped() if is_swapped else fixture
     if match.line and fixture.has_teams(match.teams):
-        # The provider may have swapped home and away since the match was listed.
-        is_swapped = fixture.teams[0].digest != match.teams[0]
-        return _of_line(match, match.line, fixture.swapped() if is_swapped else fixture, reason)
+        return _of_line(match, match.line, listed, reason)
     if reason:
         return without_result(match, reason)
+    score = _score_of_winner(listed)
     if fixture.result == DRAW:
         price = HALF if match.outcome == BOTH else PRICE_SCALE * (match.outcome == DRAW)
-        return Payout(price, "the match ended in a draw")
+        return Payout(price, "the match ended in a draw", score)
     winner = fixture.teams[fixture.result == AWAY]
     # The provider may have swapped home and away since the match was listed.
     wins = (BOTH, HOME) if winner.digest == match.teams[0] else (AWAY,)
-    return Payout(PRICE_SCALE * (match.outcome in wins), f"{winner.name} won")
+    return Payout(PRICE_SCALE * (match.outcome in wins), f"{winner.name} won", score)
+
+
+def _score_of_winner(fixture: Fixture) -> FinalScore | None:
+    """Return the score, unless something else has decided, such as extra time or a forfeit."""
+    for points in (fixture.for_lines.score, fixture.score):
+        if points and not fixture.for_lines.is_forfeit:
+            home, away = points
+            if fixture.result == (HOME if home > away else AWAY if away > home else DRAW):
+                return _final_score(fixture, points)
+    return None
+
+
+def _final_score(fixture: Fixture, points: tuple[int, ...]) -> FinalScore | None:
+    if not points:
+        return None
+    return FinalScore(fixture.teams[0].name, fixture.teams[1].name, points[0], points[1])
 
 
 def _of_line(match: Match, line: Line, fixture: Fixture, unplayed: str) -> Payout:
@@ -79,7 +100,7 @@ def _of_line(match: Match, line: Line, fixture: Fixture, unplayed: str) -> Payou
         reason = "the map was not completed" if needs_map else "the match was forfeited"
         return Payout(HALF, reason)
     sides = line.sides(*(team.name for team in fixture.teams))
-    return Payout(PRICE_SCALE * wins, f"{sides[not wins]} won")
+    return Payout(PRICE_SCALE * wins, f"{sides[not wins]} won", _final_score(fixture, facts.score))
 
 
 def yes_wins(line: Line, facts: LineFacts) -> bool | None:

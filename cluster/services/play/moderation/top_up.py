@@ -9,6 +9,7 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.catalogue.member_tables import inactive_members
 from quorumbook.cluster.runtime.catalogue.play_tables import read_settings
+from quorumbook.cluster.runtime.catalogue.top_ups import PAID
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.services.play.moderation import payments
 from quorumbook.cluster.services.play.moderation.jobs import Job, NotYetError
@@ -40,7 +41,11 @@ async def top_up(job: Job) -> None:
         for owner, market, yes, no in shares:
             missing[owner] -= yes * prices[market] + no * (PRICE_SCALE - prices[market])
         await payments.plan(job, +missing, top_up_from=following)
+    is_due = bool(job.request.progress["due"])
     await payments.pay(job)
+    if is_due:  # So that a member's History can say what this deposit was.
+        page = [job.request.progress["after_index"], (await payments.position(job))["after_index"]]
+        await job.save(**{PAID: [*job.request.progress.get(PAID, ()), page]})
     if following := job.request.progress["top_up_from"]:
         raise NotYetError(payments.paid_before(following))
 

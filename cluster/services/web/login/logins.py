@@ -232,12 +232,12 @@ class Logins:
                     await self._unused.make_room_for(key)
             await self._permissions.add(KEYS, key, partial(check, skips_unused=True))
 
-    async def keys_of(self, account: int) -> list[ApiKey]:
-        """Return an account's keys that have not been revoked, the newest first."""
-        keys = await self._permissions.keys_of(account)
-        if not all(one.owner for one in keys):
+    async def keys_of(self, account: int, *, with_revoked: bool = False) -> list[ApiKey]:
+        """Return an account's keys, the newest first, and revoked ones only if they are wanted."""
+        keys = await self._permissions.keys_of(account, with_revoked=with_revoked)
+        if not all(one.owner or one.revoked_at for one in keys):
             await self._await_adoption()
-            keys = await self._permissions.keys_of(account)
+            keys = await self._permissions.keys_of(account, with_revoked=with_revoked)
         owner = await self._owners.owner_of(account)
         own = [one for one in keys if one.owner and one.owner == owner and self._is_genuine(one)]
         return sorted(own, key=lambda one: (-one.created_at, one.id))

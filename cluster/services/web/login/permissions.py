@@ -45,6 +45,8 @@ _BUCKETS_MAX: Final = 32
 _FIRST_COPY_SECONDS: Final = 60.0
 """For reading all logins at the start. Later, such a wait would delay revocations."""
 _COPY_SECONDS: Final = 5.0
+_PAST_KEYS: Final = 200
+"""So many keys of an account are read when revoked ones count."""
 _RECENT_SECONDS: Final = 0.2
 _log = structlog.get_logger()
 
@@ -134,14 +136,16 @@ class Permissions:
             rows += await self._read(table, lambda one: table.find(one, missing))
         return rows
 
-    async def keys_of(self, account: int) -> list[ApiKey]:
-        """Return the keys for an account number that were not revoked. Raises DatabaseError."""
+    async def keys_of(self, account: int, *, with_revoked: bool = False) -> list[ApiKey]:
+        """Return the keys for an account number. Raises DatabaseError."""
         condition = "account = ? AND revoked_at = 0"
+        if with_revoked:
+            condition = f"account = ? ORDER BY revoked_at > 0, created_at DESC LIMIT {_PAST_KEYS}"
         try:
             keys = await self._read(KEYS, lambda one: KEYS.select(one, condition, (account,)))
         except DatabaseError:
             keys = self._copy.select(KEYS, condition, (account,))
-        return [one for one in keys if not one.revoked_at]
+        return [one for one in keys if with_revoked or not one.revoked_at]
 
     async def add[Permission: (ApiKey, Login)](
         self,

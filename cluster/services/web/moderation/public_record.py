@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Annotated, Final
+from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
@@ -10,7 +10,7 @@ from msgspec import Meta
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.runtime.catalogue import moderation_tables as tables
-from quorumbook.cluster.runtime.catalogue.moderation_tables import Request
+from quorumbook.cluster.runtime.catalogue.moderation_tables import Request, Role
 from quorumbook.cluster.runtime.catalogue.questions import (
     all_subjects,
     has_parts,
@@ -112,6 +112,23 @@ class Gift(msgspec.Struct, frozen=True):
     taken_back: str
 
 
+class Moderator(msgspec.Struct, frozen=True):
+    """A moderator or a founder. `name` is null until they choose one."""
+
+    account: int
+    name: str | None
+    role: Role
+
+
+class Ban(msgspec.Struct, frozen=True):
+    """A ban, or its end. A ban hides the member's name, which may have been its cause."""
+
+    time: int
+    by: str
+    member: str
+    action: Literal["ban", "unban"]
+
+
 @operations.get("/v1/play/questions")
 async def list_question_people(call: Call, query: QuestionsQuery) -> Page[QuestionPeople]:
     """List who asked some questions, and how many members have bet on each."""
@@ -157,11 +174,53 @@ async def list_question_history(call: Call, query: RecordQuery) -> Page[Question
     return await services.store.read(read)
 
 
+@operations.get("/v1/play/moderators", Access.READ)
+async def list_moderators(call: Call) -> Page[Moderator]:
+    """List who moderates, the founders first."""
+    await _require_member(call)
+    owners = call.services.owners
+    await owners.current()
+
+    def read(transaction: Transaction) -> list[Moderator]:
+        query = "SELECT name FROM web_leaderboard WHERE address = ?"
+        return [
+            Moderator(account, (transaction.row(query, (address,)) or (None,))[0], role)
+            for address, role in tables.all_moderators(transaction).items()
+            if (account := owners.last_account_of(address))
+        ]
+
+    found = await call.services.store.read(read)
+    return Page(sorted(found, key=lambda one: (one.role != "founder", one.account)))
+
+
+@operations.get("/v1/play/bans", Access.READ)
+async def list_bans(call: Call, query: RecordQuery) -> Page[Ban]:
+    """List the bans of members, and their ends, the newest first."""
+    await _require_member(call)
+
+    def read(transaction: Transaction) -> Page[Ban]:
+        name = partial(person_name, call.services, transaction)
+        found = tables.page_of_requests(
+            transaction, PAGE + 1, query.cursor, actions=["ban", "unban"]
+        )
+        bans = [
+            Ban(
+                time=one.asked_ns // MS,
+                by=name(one.asked_by),
+                member=name(bytes.fromhex(one.arguments["address"])),
+                action="ban" if one.action == "ban" else "unban",
+            )
+            for one in found[:PAGE]
+        ]
+        return Page(bans, _next_cursor(found))
+
+    return await call.services.store.read(read)
+
+
 @operations.get("/v1/play/gifts", Access.READ)
 async def list_gifts(call: Call, query: RecordQuery) -> Page[Gift]:
     """List the play money that moderators have given to members, the newest first."""
-    await require_play_money(call.services)
-    _ = call.account  # Raises Problem for a wallet that has not joined.
+    await _require_member(call)
 
     def read(transaction: Transaction) -> Page[Gift]:
         name = partial(person_name, call.services, transaction)
@@ -180,6 +239,14 @@ async def list_gifts(call: Call, query: RecordQuery) -> Page[Gift]:
         return Page(gifts, _next_cursor(found))
 
     return await call.services.store.read(read)
+
+
+async def _require_member(call: Call) -> None:
+    await require_play_money(call.services)
+    _ = call.account  # Raises Problem for a wallet that has not joined.
+    privacy = call.services.privacy
+    if await privacy.is_closed() and not privacy.is_member(call.caller):
+        raise privacy.refusal()
 
 
 def _next_cursor(found: list[Request]) -> str | None:

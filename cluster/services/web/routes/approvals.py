@@ -10,6 +10,7 @@ from msgspec import Meta
 from quorumbook.client import LoginRefusedError
 from quorumbook.client.commands.depositing import bind_call
 from quorumbook.client.errors import NotRegisteredError
+from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.record_types.owner_records import ApprovalRecord
 from quorumbook.cluster.services.web.http.problems import (
     Problem,
@@ -41,6 +42,7 @@ from quorumbook.cluster.services.web.trading.approvals import (
 from quorumbook.cluster.services.web.venue.account_worth import Worth, worth_of
 from quorumbook.cluster.services.web.views.amounts import money_text, shares_text
 from quorumbook.cluster.services.web.views.approval_views import (
+    AgentHolding,
     Approval,
     ApprovalRequest,
     KeyName,
@@ -48,6 +50,7 @@ from quorumbook.cluster.services.web.views.approval_views import (
     Tightening,
     approval_view,
 )
+from quorumbook.cluster.services.web.views.order_views import Outcome
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import APPROVE_SIZE, MAX_SLOT, REGISTER_OWNER
 from quorumbook.node.wallet.approval import read_approval
@@ -231,18 +234,35 @@ async def _views(call: Call, found: list[ApprovalRecord], *, is_protected: bool)
     worth = await worth_of(services.exchange.client.queries, subaccounts)
     views = []
     for one in found:
-        keys = await services.logins.keys_of(one.account)
-        names = [KeyName(key.id, key.label) for key in keys if key.slot == one.slot]
-        money = _subaccount(one, worth[one.account]) if one.has_own_account else None
+        keys = await services.logins.keys_of(one.account, with_revoked=one.has_own_account)
+        own = [key for key in keys if key.slot == one.slot]
+        names = [KeyName(key.id, key.label) for key in own if not key.revoked_at]
+        money = None
+        if one.has_own_account:
+            money = _subaccount(one, worth[one.account], own[0].label if own else "")
         views.append(approval_view(one, services.broker, money, names, is_protected=is_protected))
     return views
 
 
-def _subaccount(one: ApprovalRecord, worth: Worth) -> Subaccount:
-    result = worth.cash + worth.value + one.returned - one.deposited
-    amounts = (one.deposited, one.returned, worth.cash, worth.value, result)
-    texts = [*map(money_text, amounts), shares_text(worth.lots_without_bid)]
-    return Subaccount(*texts)
+def _subaccount(one: ApprovalRecord, worth: Worth, name: str) -> Subaccount:
+    holdings = (
+        AgentHolding(market, outcome, shares_text(held), money_text(value))
+        for market, lots in sorted(worth.lots.items())
+        for outcome, held, value in zip(
+            (Outcome.YES, Outcome.NO), lots, worth.value_in(market)[:2], strict=True
+        )
+        if held and not is_parlay(market)
+    )
+    return Subaccount(
+        deposited=money_text(one.deposited),
+        returned=money_text(one.returned),
+        cash=money_text(worth.cash),
+        positions_value=money_text(worth.value),
+        result=money_text(worth.cash + worth.value + one.returned - one.deposited),
+        shares_without_bid=shares_text(worth.lots_without_bid),
+        name=name,
+        holdings=tuple(holdings),
+    )
 
 
 def _not_signed() -> Problem:

@@ -8,11 +8,10 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client.history import History, paging
+from quorumbook.client.history import History
 from quorumbook.client.history.candles import Chart
 from quorumbook.client.history.moments import FOREVER_NS
-from quorumbook.client.history.records import Candle, EntryType, FillRecord, StatementEntry
-from quorumbook.client.parlay_legs import is_parlay
+from quorumbook.client.history.records import Candle, FillRecord
 from quorumbook.cluster.services.web.catalogue import Kind
 from quorumbook.cluster.services.web.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.services.web.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
@@ -21,7 +20,6 @@ from quorumbook.cluster.services.web.routes.past_books import BestPrices, read_b
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.views.amounts import (
     money_text,
-    optional_price,
     price_text,
     shares_text,
 )
@@ -52,14 +50,6 @@ _WIDTHS: Final = {
     "6h": 360 * _MINUTE_MS,
     "1d": 1_440 * _MINUTE_MS,
 }
-_PARLAY_KINDS: Final = {Side.BUY: "parlay_bet", Side.SELL: "parlay_cash_out", None: "parlay_payout"}
-_ENTRY_TYPES: Final[dict[str, int]] = {
-    "all": 0,
-    "redeem": EntryType.REDEEM,
-    "payout": EntryType.REDEEM,
-    "deposit": EntryType.DEPOSIT,
-    "withdrawal": EntryType.WITHDRAWAL,
-}
 _SPARKLINE_MS: Final = 30 * _WIDTHS["1d"]
 _SPARKLINE_STEPS: Final = 47
 _QUOTES: Final = "With `quotes`: the best prices of each interval, also before the first trade"
@@ -88,12 +78,6 @@ class PastQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "
         if until_ns < since_ns:
             raise invalid("to", "the period ends before it begins")
         return since_ns, until_ns
-
-
-class ActivityQuery(PastQuery, frozen=True, rename={"since": "from", "until": "to"}):
-    """The same, of one `kind`. `redeem` has the payouts of markets, and `payout` of parlays too."""
-
-    kind: Literal["all", "redeem", "payout", "deposit", "withdrawal"] = "all"
 
 
 class CandlesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
@@ -178,26 +162,6 @@ class OwnFill(msgspec.Struct, frozen=True):
     time: int
 
 
-class Activity(msgspec.Struct, frozen=True):
-    """A change of the account's cash or shares. `amount` is what the cash changed by.
-
-    The kinds `parlay_bet`, `parlay_cash_out` and `parlay_payout` have a `parlay` and no `market`.
-    """
-
-    kind: str
-    time: int
-    log_index: int
-    market: int | None
-    side: Side | None
-    outcome: Outcome | None
-    price: str | None
-    shares: str | None
-    fee: str | None
-    amount: str
-    order_id: str | None = None
-    parlay: int | msgspec.UnsetType = msgspec.UNSET
-
-
 @operations.get("/v1/markets/{market}/candles")
 async def get_candles(call: Call, query: MarketCandlesQuery) -> Candles:
     """Get candles of a market. An interval without a trade has the last price before it.
@@ -277,32 +241,6 @@ async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
         )
     )
     return Page([fill_view(one) for one in page.items], page.cursor or None)
-
-
-@operations.get("/v1/activity", Access.READ)
-async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
-    """List every change of the account's cash and shares, the newest first.
-
-    `from` and `to` select a period, which includes `from` and excludes `to`.
-    """
-    since_ns, until_ns = query.period()
-    await call.services.history_lag.require_account(call.account)
-
-    def read(history: History) -> paging.Page[StatementEntry]:
-        entries = partial(
-            history.entries,
-            call.account,
-            kind=_ENTRY_TYPES[query.kind],
-            market=query.market or 0,
-            since_ns=since_ns,
-            until_ns=until_ns,
-        )
-        if query.kind == "redeem":
-            return without_parlays(entries, query.cursor, query.limit)
-        return entries(cursor=query.cursor, limit=query.limit)
-
-    page = await call.services.past.ask(read)
-    return Page([_activity(one) for one in page.items], page.cursor or None)
 
 
 async def _until_close(call: Call, market: int, query: MarketCandlesQuery) -> MarketCandlesQuery:
@@ -386,25 +324,3 @@ def fill_view(one: FillRecord) -> OwnFill:
         liquidity_name(one.liquidity),
         one.stamp_ns // MS,
     )
-
-
-def _activity(one: StatementEntry) -> Activity:
-    side, outcome = SIDES.get(one.intent, (None, None))
-    known = one.kind in EntryType.__members__.values()
-    shown = Activity(
-        EntryType(one.kind).name.lower() if known else "other",
-        one.stamp_ns // MS,
-        one.log_index,
-        one.market or None,
-        side,
-        outcome,
-        price_text(one.price) if one.kind == EntryType.REDEEM else optional_price(one.price),
-        shares_text(one.lots) if one.lots else None,
-        money_text(one.fee) if one.fee else None,
-        money_text(one.amount),
-        order_id=str(one.order_id) if one.kind == EntryType.FILL else None,
-    )
-    if not is_parlay(one.market):
-        return shown
-    kind = _PARLAY_KINDS[side] if shown.kind in {"fill", "redeem"} else shown.kind
-    return msgspec.structs.replace(shown, kind=kind, market=None, parlay=one.market)

@@ -15,6 +15,8 @@ from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.search_words import words_of
 from quorumbook.cluster.runtime.catalogue.lines import LineKind
+from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
+from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.services.web.catalogue import Kind
 from quorumbook.cluster.services.web.event_index import UNLISTED, Row
 from quorumbook.cluster.services.web.fairness.long_work import (
@@ -37,6 +39,7 @@ from quorumbook.cluster.services.web.venue.match_events import is_of_lines
 from quorumbook.cluster.services.web.views.about import About, with_correction
 from quorumbook.cluster.services.web.views.amounts import money_text
 from quorumbook.cluster.services.web.views.cards import Card, card_of
+from quorumbook.cluster.services.web.views.endings import Ending
 from quorumbook.cluster.services.web.views.market_views import (
     SHAPES,
     Book,
@@ -52,6 +55,7 @@ from quorumbook.cluster.services.web.views.market_views import (
 from quorumbook.cluster.services.web.views.order_views import Number
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import FeeShape, MarketState
+from quorumbook.node.domain.units import PRICE_SCALE
 
 operations: Final = Operations("Markets")
 IN_ARCHIVE: Final = 1 << 32
@@ -461,6 +465,26 @@ def about_event(services: Services, event: EventRecord) -> About:
     return with_correction(about, catalogue.about(Kind.MARKET, numbers[0], name))
 
 
+async def event_of_link(services: Services, number: int, market: int = 0) -> int:
+    """Return the event that a link to an event shows, and hold it.
+
+    The lines of a match are shown with the match. A `market` of another period of the same series
+    takes the link to that period.
+    """
+    known = services.markets
+    await services.load(Kind.MARKET, [market] if market else [])
+    own = known.markets[market].event if market in known.markets else number
+    await services.load(Kind.EVENT, [number, own])
+    linked, chosen = (about_event(services, known.events[one]).series for one in (number, own))
+    if linked and chosen and linked.name == chosen.name:
+        return own
+    event = known.events[number]
+    if is_of_lines(event) and (match := await known.matches.other(event, known.last_event)):
+        await services.load(Kind.EVENT, [match])
+        return match
+    return number
+
+
 async def show_event(services: Services, event: EventRecord) -> EventView:
     """Return an event with all its markets."""
     numbers = services.markets.of_event.get(event.number, [])
@@ -499,9 +523,25 @@ async def show_market(services: Services, number: int) -> MarketView:
     about = with_correction(about, parent)
     change = services.past.change_to(number, (ticker or record).last_price)
     notes = markets.notes.of_event(record.event)
-    return market_view(
-        Known(record, event, ticker, details, schedule, about, change, parent, standing, notes)
-    )
+    known = Known(record, event, ticker, details, schedule, about, change, parent, standing, notes)
+    if standing.price is not None:
+        known = known._replace(ending=await _ending(services, known, standing.price))
+    if about.line and event:
+        known = known._replace(match_event=await markets.matches.other(event, markets.last_event))
+    return market_view(known)
+
+
+async def _ending(services: Services, known: Known, price: int) -> Ending:
+    """Return why a market pays a price. Where one outcome wins, the others end as that one did."""
+    markets, name = services.markets, known.record.name
+    is_read_once = MATCH_MARKET.fullmatch(name) or range_in(name)
+    if not (is_read_once and known.event and known.event.exclusive) or price:
+        return known.about.endings.get(price, Ending())
+    for number in list(markets.of_event.get(known.record.event, ())):
+        rival = services.catalogue.about(Kind.MARKET, number, markets.markets[number].name)
+        if PRICE_SCALE in rival.endings and (await markets.standing(number)).price == PRICE_SCALE:
+            return rival.endings[PRICE_SCALE]
+    return Ending()
 
 
 async def _market(call: Call) -> int:

@@ -1,9 +1,10 @@
-"""A trader's own statement, as `quorumbook history export statement` writes it."""
+"""A trader's own statement: that of `history export`, without the places in the log."""
 
 import csv
 from collections.abc import Iterable
 from functools import partial
 from io import StringIO
+from itertools import compress
 from typing import Annotated, Final
 
 import msgspec
@@ -19,9 +20,11 @@ from quorumbook.cluster.services.web.http.problems import invalid, refused
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.support.titles import read_titles
+from quorumbook.cluster.services.web.trading.agents import agent_accounts
 
 operations: Final = Operations("History")
 _LINES_MAX: Final = 1_000
+_IS_SHOWN: Final = [name not in {"log_index", "ordinal", "part"} for name in StatementEntry._fields]
 
 
 class StatementQuery(msgspec.Struct, frozen=True):
@@ -59,12 +62,14 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
     )
     names = await _names(services, int(account), [*{one.market for one in page.items}])
     comma = query.decimal_comma
-    rows = [] if query.cursor else [[*csv_text.head(StatementEntry), "event_name", "market_name"]]
-    rows += await map_in_parts(
-        lambda one: [*csv_text.cells(one, decimal_comma=comma), *names.get(one.market, ("", ""))],
-        page.items,
-        25,
-    )
+
+    def row_of(entry: StatementEntry) -> list[str]:
+        cells = csv_text.cells(entry, decimal_comma=comma)
+        return [*compress(cells, _IS_SHOWN), *names.get(entry.market, ("", ""))]
+
+    head = [*compress(csv_text.head(StatementEntry), _IS_SHOWN), "event_name", "market_name"]
+    rows = [] if query.cursor else [head]
+    rows += await map_in_parts(row_of, page.items, 25)
     following = next(iter(accounts[accounts.index(account) + 1 :]), None)
     return StatementLines(
         await map_in_parts(lambda row: _line(row, ";" if comma else ","), rows),
@@ -73,9 +78,8 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
 
 
 async def _own_accounts(call: Call) -> list[str]:
-    own, queries = call.account, call.services.exchange.client.queries
-    links = await queries.subaccounts(own) if call.caller.session else []
-    return [*map(str, (own, *sorted(one.account for one in links if one.owner == own)))]
+    agents = await agent_accounts(call) if call.caller.session else []
+    return [*map(str, (call.account, *agents))]
 
 
 async def _names(

@@ -7,6 +7,8 @@ from typing import Final
 
 import msgspec
 
+from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.services.web.client_download import client_path
 from quorumbook.cluster.services.web.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
 from quorumbook.cluster.services.web.venue.pauses import Level
@@ -15,6 +17,7 @@ from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("System")
 _CHAIN_SECONDS: Final = 2.0
+_CLIENT_PATH: Final = client_path(installed_version())
 
 
 class Time(msgspec.Struct, frozen=True):
@@ -73,6 +76,8 @@ class Status(msgspec.Struct, frozen=True):
     With `settlers_silent`, orders are refused because no settler has reported for two days.
 
     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
+
+    `client_package` is the path of the Python client on this site, as a wheel for `pip install`.
     """
 
     accepts_orders: bool
@@ -88,6 +93,7 @@ class Status(msgspec.Struct, frozen=True):
     history_loading: bool = False
     pause: Level | None = None
     settlers_silent: bool = False
+    client_package: str = ""
 
 
 class WithdrawalTerms(msgspec.Struct, frozen=True):
@@ -159,6 +165,7 @@ async def get_status(call: Call) -> Status:
         history_loading=services.past.is_loading,
         pause=pause,
         settlers_silent=is_silent,
+        client_package=_CLIENT_PATH,
     )
 
 

@@ -34,6 +34,7 @@ from quorumbook.cluster.services.web.login.logins import cookie_of
 from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
 from quorumbook.cluster.services.web.retries import request_of
 from quorumbook.cluster.services.web.services import Services
+from quorumbook.cluster.services.web.serving.as_agent import AGENT_HEADER, as_agent
 from quorumbook.cluster.services.web.serving.operations import (
     Access,
     Call,
@@ -143,6 +144,8 @@ class Endpoint:
             if operation.knows_caller:
                 caller = await self.identify(headers, target, body, peer)
                 services.charge_to(caller, meter)
+                if AGENT_HEADER in headers and caller.access:
+                    caller = await as_agent(services, caller, headers[AGENT_HEADER])
             else:
                 caller = Caller()
             if span is not None:

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections import deque
-from collections.abc import Awaitable, Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import suppress
 from typing import Final
 
@@ -64,8 +64,7 @@ class HistoryLag:
         """Return when all of an account's events so far are recorded. Raises Problem."""
         feed = await self._feed_of(account)
         if feed is None:  # The process follows too many accounts, so it waits for all events.
-            status = await self._exchange.client.queries.status(linearizable=True)
-            await self._require(EXECUTIONS, status.log_index)
+            await self._require_all_accounts()
             return
         try:
             async with asyncio.timeout(_FEED_SECONDS):
@@ -80,6 +79,17 @@ class HistoryLag:
             async with asyncio.timeout(_SEARCH_AFTER_SECONDS):
                 await feed.find_last_event()
         await self._require(EXECUTIONS, min(needed, feed.last_event_index))
+
+    async def require_accounts(self, accounts: Sequence[int]) -> None:
+        """Do the same for an owner with its agents, without following each of them."""
+        if len(accounts) == 1:
+            await self.require_account(accounts[0])
+        else:
+            await self._require_all_accounts()
+
+    async def _require_all_accounts(self) -> None:
+        status = await self._exchange.client.queries.status(linearizable=True)
+        await self._require(EXECUTIONS, status.log_index)
 
     async def require_markets(self, markets: Iterable[int]) -> None:
         """Raise Problem if the trades of these markets are recorded too late."""

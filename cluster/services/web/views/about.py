@@ -6,6 +6,7 @@ from typing import Annotated, Final
 import msgspec
 
 from quorumbook.cluster.services.web.views.choices import one_of
+from quorumbook.cluster.services.web.views.endings import Ending
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 MS: Final = NANOSECONDS_PER_SECOND // 1_000
@@ -88,6 +89,8 @@ class About(msgspec.Struct, frozen=True):
     """As in the markets file. The engine deletes its own time once the game has started."""
     evidence: tuple[tuple[int, Evidence], ...] = ()
     """With the price that each speaks for, the oldest first."""
+    endings: Mapping[int, Ending] = {}
+    """The newest one that speaks for each price of YES."""
     changes: tuple[TextChange, ...] = ()
     up_or_down: bool = False
     """Whether YES wins if a source's value ends above its value at the start."""

@@ -10,7 +10,7 @@ from quorumbook.client.record_types.owner_records import ApprovalRecord
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.http.problems import invalid
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
-from quorumbook.cluster.services.web.views.order_views import read_units
+from quorumbook.cluster.services.web.views.order_views import Outcome, read_units
 from quorumbook.node.domain.commands import EVENT_ENTRY, MAX_SLOT
 from quorumbook.node.domain.units import MAX_SUPPLY, NANOSECONDS_PER_SECOND
 from quorumbook.node.wallet.approval import ENTRIES
@@ -89,12 +89,22 @@ class Tightening(msgspec.Struct, forbid_unknown_fields=True):
         }
 
 
+class AgentHolding(msgspec.Struct, frozen=True):
+    """An agent's shares of one side of a market, and what they count as."""
+
+    market: int
+    outcome: Outcome
+    shares: str
+    value: str
+
+
 class Subaccount(msgspec.Struct, frozen=True):
     """The money of an approval's own subaccount.
 
     `result` is cash, the value of its shares and what has returned, less what was deposited.
     Shares count as what other owners bid for them, or as what a proposed result pays.
-    `shares_without_bid` count as 0.
+    `shares_without_bid` count as 0. `name` is the label of its newest key, also of a revoked one.
+    `holdings` leaves parlays out.
     """
 
     deposited: str
@@ -103,6 +113,8 @@ class Subaccount(msgspec.Struct, frozen=True):
     positions_value: str
     result: str
     shares_without_bid: str = "0"
+    name: str = ""
+    holdings: tuple[AgentHolding, ...] = ()
 
 
 class KeyName(msgspec.Struct, frozen=True):

@@ -5,6 +5,7 @@ from typing import Final
 
 import msgspec
 
+from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.services.web.views.about import MatchLine, SeriesPeriod, ValueRange
 from quorumbook.cluster.services.web.views.choices import KindName, StageName, StateName
 from quorumbook.cluster.services.web.views.market_views import EventView, Proposal
@@ -37,6 +38,9 @@ class CardMarket(msgspec.Struct, frozen=True):
     event_kind: KindName = "independent"
     line: MatchLine | None = None
     range: ValueRange | None = None
+    final_score: FinalScore | None = None
+    final_value: str | None = None
+    match_event: int | None = None
 
 
 class Card(msgspec.Struct, frozen=True):

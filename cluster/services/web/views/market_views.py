@@ -13,6 +13,7 @@ from quorumbook.client.record_types.staff_records import NoteRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
+from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.runtime.venue.stages import Stage, Standing
 from quorumbook.cluster.services.web.views.about import MS as MS  # noqa: PLC0414 - other views take it from here
 from quorumbook.cluster.services.web.views.about import (
@@ -38,6 +39,7 @@ from quorumbook.cluster.services.web.views.choices import (
     StateName,
     row_of,
 )
+from quorumbook.cluster.services.web.views.endings import Ending
 from quorumbook.cluster.services.web.views.market_details import CLOSED_STATES, Details
 from quorumbook.node.domain.terms import BID, EventKind, FeeShape, MarketState
 
@@ -99,6 +101,9 @@ class MarketView(msgspec.Struct, frozen=True):
     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
     `starts_at` is when a match begins; afterwards, the time that its markets file gave. An order
     that would take from the book first waits for `taker_delay_ms`.
+
+    From the proposal on, `final_score` or `final_value` is what the source said at the end. Both
+    are null if it has not given this result. A line names the event of its match in `match_event`.
     """
 
     id: int
@@ -155,6 +160,9 @@ class MarketView(msgspec.Struct, frozen=True):
     """The clarifications of its rules and of its event's, the oldest first."""
     stage: StageName | None = None
     """Every answer has it. With the default, this release's clients can read an older server."""
+    final_score: FinalScore | None = None
+    final_value: str | None = None
+    match_event: int | None = None
 
 
 class EventView(msgspec.Struct, frozen=True):
@@ -220,6 +228,8 @@ class Known(NamedTuple):
     standing: Standing
     notes: Sequence[NoteRecord] = ()
     """Of its event, and of all markets there."""
+    ending: Ending = Ending()
+    match_event: int = 0
 
 
 def state_name(state: int) -> str:
@@ -277,7 +287,7 @@ def past_trade(trade: TradeRecord) -> Trade:
 
 def market_view(known: Known) -> MarketView:
     """Return a market as the API shows it."""
-    record, event, ticker, details, schedule, about, change, about_event, standing, _ = known
+    record, event, ticker, details, schedule, about, change, about_event, standing, *_ = known
     newest = ticker or record
     state, evidence = newest.state, _evidence(known)
     rules, times, terms = details.rules, details.times, details.terms
@@ -331,6 +341,9 @@ def market_view(known: Known) -> MarketView:
         line=about.line,
         range=_range(record.name),
         notes=_notes(known),
+        final_score=known.ending.score,
+        final_value=known.ending.value,
+        match_event=known.match_event or None,
     )
 
 

@@ -26,7 +26,7 @@ def odds_text(markets: Sequence[MarketView]) -> str:
         return ""
     first = ranked[0]
     if _is_over(first):
-        return _result_text(ranked)
+        return _result_text(ranked) + _ending_text(first)
     if len(ranked) == 1:
         return f"{_percent(first)} chance of {_sides(first)[0]}." if _chance(first) else ""
     priced = [one for one in ranked if not _is_over(one) and _chance(one)]
@@ -52,6 +52,12 @@ def _result_text(ranked: Sequence[MarketView]) -> str:
     if not pending:
         return f"Result: {answer}."
     return f"{'Disputed' if any(one.disputed for one in pending) else 'Proposed'} result: {answer}."
+
+
+def _ending_text(market: MarketView) -> str:
+    if score := market.final_score:
+        return f" {score.home} {score.home_score}\N{EN DASH}{score.away_score} {score.away}."
+    return f" Final value: {Decimal(market.final_value):,f}." if market.final_value else ""
 
 
 def _paid_answers(decided: Sequence[MarketView]) -> str:

@@ -702,8 +702,10 @@ export interface paths {
       cookie?: never;
     };
     /**
-     * List every change of the account's cash and shares, the newest first
-     * @description `from` and `to` select a period, which includes `from` and excludes `to`.
+     * List what has happened to the account, the newest first
+     * @description `from` and `to` select a period, which includes `from` and excludes `to`. To miss nothing, ask
+     *     with the newest `time` that you have as `from`, and skip each `id` that you have. A page can be
+     *     short or empty although there are more: go on until `next_cursor` is null.
      */
     get: operations['list_activity'];
     put?: never;
@@ -723,6 +725,26 @@ export interface paths {
     };
     /** List the account's stake, payout and profit in some markets or parlays */
     get: operations['list_past_bets'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/past-bets/markets': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * List those of some markets in which the account or its agents have traded or ordered
+     * @description A banned member of an invitation-only exchange can read no others.
+     */
+    get: operations['list_markets_of_bets'];
     put?: never;
     post?: never;
     delete?: never;
@@ -1742,7 +1764,10 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get an event for an embed. Blocked countries cannot */
+    /**
+     * Get an event for an embed. Blocked countries cannot
+     * @description The event of a match's lines gives the card of the match.
+     */
     get: operations['get_event_embed'];
     put?: never;
     post?: never;
@@ -2153,6 +2178,40 @@ export interface paths {
      * @description A page can be short or empty although there are more: go on until `next_cursor` is null.
      */
     get: operations['list_question_history'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/moderators': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List who moderates, the founders first */
+    get: operations['list_moderators'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/play/bans': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the bans of members, and their ends, the newest first */
+    get: operations['list_bans'];
     put?: never;
     post?: never;
     delete?: never;
@@ -2902,6 +2961,9 @@ export interface components {
      *     trading began. `name` is the title; `log_name` is the name in the log, of up to 64 bytes.
      *     `starts_at` is when a match begins; afterwards, the time that its markets file gave. An order
      *     that would take from the book first waits for `taker_delay_ms`.
+     *
+     *     From the proposal on, `final_score` or `final_value` is what the source said at the end. Both
+     *     are null if it has not given this result. A line names the event of its match in `match_event`.
      */
     MarketView: {
       id: number;
@@ -2963,6 +3025,12 @@ export interface components {
       notes: components['schemas']['Note'][];
       /** @default null */
       stage: ('trading' | 'paused' | 'signed' | 'proposed' | 'out' | 'disputed' | 'final') | null;
+      /** @default null */
+      final_score: components['schemas']['FinalScore'] | null;
+      /** @default null */
+      final_value: string | null;
+      /** @default null */
+      match_event: number | null;
     };
     /**
      * Proposal
@@ -3054,6 +3122,16 @@ export interface components {
       text: string | null;
     };
     /**
+     * FinalScore
+     * @description How a match has ended. The teams are in the order of its event's title.
+     */
+    FinalScore: {
+      home: string;
+      away: string;
+      home_score: number;
+      away_score: number;
+    };
+    /**
      * Page[Card]
      * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
      */
@@ -3125,6 +3203,12 @@ export interface components {
       line: components['schemas']['MatchLine'] | null;
       /** @default null */
       range: components['schemas']['ValueRange'] | null;
+      /** @default null */
+      final_score: components['schemas']['FinalScore'] | null;
+      /** @default null */
+      final_value: string | null;
+      /** @default null */
+      match_event: number | null;
     };
     /**
      * Categories
@@ -3301,14 +3385,19 @@ export interface components {
     };
     /**
      * Activity
-     * @description A change of the account's cash or shares. `amount` is what the cash changed by.
+     * @description Something that has happened to the account. `amount` is what the cash changed by.
      *
-     *     The kinds `parlay_bet`, `parlay_cash_out` and `parlay_payout` have a `parlay` and no `market`.
+     *     With `agent`, it happened in that agent's subaccount. Of a sale, a merge or a payout, `stake` is
+     *     what those shares had cost with fees, and `profit` is `amount` less that.
+     *
+     *     The kind `order_ended` has the order's limit as `price`, its unfilled `shares`, and a `reason`.
+     *     A deposit with the reason `top_up` came with the `season`. The kinds `parlay_bet`,
+     *     `parlay_cash_out` and `parlay_payout` have a `parlay` and no `market`.
      */
     Activity: {
       kind: string;
       time: number;
-      log_index: number;
+      log_index: number | null;
       market: number | null;
       side: components['schemas']['Side'] | null;
       outcome: components['schemas']['Outcome'] | null;
@@ -3319,6 +3408,28 @@ export interface components {
       /** @default null */
       order_id: string | null;
       parlay?: number;
+      /** @default  */
+      id: string;
+      /** @default null */
+      liquidity: string | null;
+      /** @default null */
+      stake: string | null;
+      /** @default null */
+      profit: string | null;
+      /** @default null */
+      reason: string | null;
+      /** @default null */
+      season: string | null;
+      /** @default null */
+      agent: components['schemas']['AgentName'] | null;
+    };
+    /**
+     * AgentName
+     * @description An agent's subaccount, and the label that its key had at the time.
+     */
+    AgentName: {
+      account: number;
+      name: string;
     };
     /**
      * Page[PastBet]
@@ -3333,14 +3444,18 @@ export interface components {
      * PastBet
      * @description A market or a parlay in which the account has traded. Only a parlay has `legs`.
      *
-     *     `profit` is what its sales and its payout have realized. `payout` is null before the result, and
-     *     if no shares were left by then. It can be missing for a very busy account or a removed history.
+     *     `stake` is what all its purchases have cost with fees, also those that were sold. `profit` is
+     *     what its sales and its payout have realized. `payout` is null before the result, and if no
+     *     shares were left by then. `stake` and `payout` can be missing for a very busy account or a
+     *     removed history.
      */
     PastBet: {
       market: number;
       legs: components['schemas']['HeldLeg'][];
       payout: components['schemas']['PaidShares'] | null;
       profit: string;
+      /** @default null */
+      stake: string | null;
     };
     /**
      * HeldLeg
@@ -3545,7 +3660,8 @@ export interface components {
      *
      *     `result` is cash, the value of its shares and what has returned, less what was deposited.
      *     Shares count as what other owners bid for them, or as what a proposed result pays.
-     *     `shares_without_bid` count as 0.
+     *     `shares_without_bid` count as 0. `name` is the label of its newest key, also of a revoked one.
+     *     `holdings` leaves parlays out.
      */
     Subaccount: {
       deposited: string;
@@ -3555,6 +3671,20 @@ export interface components {
       result: string;
       /** @default 0 */
       shares_without_bid: string;
+      /** @default  */
+      name: string;
+      /** @default [] */
+      holdings: components['schemas']['AgentHolding'][];
+    };
+    /**
+     * AgentHolding
+     * @description An agent's shares of one side of a market, and what they count as.
+     */
+    AgentHolding: {
+      market: number;
+      outcome: components['schemas']['Outcome'];
+      shares: string;
+      value: string;
     };
     /**
      * KeyName
@@ -4437,6 +4567,10 @@ export interface components {
       card: components['schemas']['Card'];
       play_currency: string;
       refunded: number[];
+      /** @default null */
+      market: components['schemas']['CardMarket'] | null;
+      /** @default null */
+      score: components['schemas']['Score'] | null;
     };
     /**
      * OwnRole
@@ -4772,6 +4906,45 @@ export interface components {
       chance: number;
       liquidity: number;
       challenge_seconds: number;
+    };
+    /**
+     * Page[Moderator]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_Moderator_: {
+      data: components['schemas']['Moderator'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * Moderator
+     * @description A moderator or a founder. `name` is null until they choose one.
+     */
+    Moderator: {
+      account: number;
+      name: string | null;
+      /** @enum {unknown} */
+      role: 'founder' | 'member' | 'moderator';
+    };
+    /**
+     * Page[Ban]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_Ban_: {
+      data: components['schemas']['Ban'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * Ban
+     * @description A ban, or its end. A ban hides the member's name, which may have been its cause.
+     */
+    Ban: {
+      time: number;
+      by: string;
+      member: string;
+      /** @enum {unknown} */
+      action: 'ban' | 'unban';
     };
     /**
      * Page[Gift]
@@ -5150,6 +5323,8 @@ export interface components {
      *     With `settlers_silent`, orders are refused because no settler has reported for two days.
      *
      *     With `history_loading`, the history is being restored, and requests for it get `history_behind`.
+     *
+     *     `client_package` is the path of the Python client on this site, as a wheel for `pip install`.
      */
     Status: {
       accepts_orders: boolean;
@@ -5171,6 +5346,8 @@ export interface components {
       pause: ('cancel_only' | 'halted' | 'post_only' | 'stopped') | null;
       /** @default false */
       settlers_silent: boolean;
+      /** @default  */
+      client_package: string;
     };
     /**
      * VaultView
@@ -7247,7 +7424,7 @@ export interface operations {
         to?: number;
         cursor?: string;
         limit?: number;
-        kind?: 'all' | 'deposit' | 'payout' | 'redeem' | 'withdrawal';
+        kind?: 'all' | 'deposit' | 'everything' | 'payout' | 'redeem' | 'withdrawal';
       };
       header?: never;
       path?: never;
@@ -7293,6 +7470,37 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Page_PastBet_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_markets_of_bets: {
+    parameters: {
+      query: {
+        ids: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_MarketView_'];
         };
       };
       /** @description Not done */
@@ -9392,6 +9600,7 @@ export interface operations {
   get_event_embed: {
     parameters: {
       query?: {
+        market?: number;
         max_age?: number;
       };
       header?: never;
@@ -9425,6 +9634,7 @@ export interface operations {
   get_series_embed: {
     parameters: {
       query?: {
+        market?: number;
         max_age?: number;
       };
       header?: never;
@@ -10276,6 +10486,66 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['Page_QuestionAction_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_moderators: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_Moderator_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_bans: {
+    parameters: {
+      query?: {
+        cursor?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_Ban_'];
         };
       };
       /** @description Not done */

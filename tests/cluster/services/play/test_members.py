@@ -280,6 +280,12 @@ def test_top_up_counts_shares_and_orders_and_the_list_names_partners(
     exchange.terminal("play", "season", "Second chance", "--top-up")
 
     wait_until(lambda: [cash(one) for one in (rich, poor, third)] == ["1300", "850", "900"])
+
+    def deposits() -> list[tuple[str | None, str | None]]:
+        found = poor("GET", "/v1/activity?kind=deposit").json["data"]
+        return [(one["reason"], one["season"]) for one in found]
+
+    wait_until(lambda: deposits() == [("top_up", "Second chance"), (None, None)])
     (listed,) = exchange.terminal("play", "members", "poor")["members"]
     assert listed["partner"] == {"account": account(rich), "name": "Rich", "percent": 75}
     (shown,) = founder("GET", "/v1/moderation/partners?search=third").json["data"]

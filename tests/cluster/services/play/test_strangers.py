@@ -9,10 +9,12 @@ import pytest
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 
+from quorumbook.cluster.runtime.catalogue.moderation_tables import set_role
 from quorumbook.cluster.services.web.app import OPERATIONS
 from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
+from tests.support.web.moderators import tables_of
 from tests.support.web.play_exchange import PlayExchange, await_grant, play_exchange
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
@@ -124,6 +126,9 @@ def test_first_invitation_ends_the_streams_of_strangers(shared: PlayExchange) ->
 
 def test_banned_member_reads_only_their_own_account(shared: PlayExchange, member: Browser) -> None:
     account = str(member("GET", "/v1/session").json["account"])
+    assert member("GET", "/v1/past-bets/markets?ids=1").json["data"] == []
+    order = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.01", "shares": "100"}
+    assert member("POST", "/v1/orders", order).json["status"] == "accepted"
     with stream_of(member) as stream:
         assert answer_to(stream, op="subscribe", channel="book", market=1)["type"] == "snapshot"
 
@@ -131,5 +136,37 @@ def test_banned_member_reads_only_their_own_account(shared: PlayExchange, member
 
         with pytest.raises(ConnectionClosed, match="members_only"):
             list(stream)
-    assert member("GET", "/v1/events").json["code"] == "members_only"
+    for path in ("/v1/events", "/v1/play/moderators", "/v1/play/bans", "/v1/play/gifts"):
+        assert member("GET", path).json["code"] == "members_only"
     assert member("GET", "/v1/balances").status == 200
+    own = member("GET", "/v1/past-bets/markets?ids=1,2").json["data"]
+    assert [market["name"] for market in own] == [QUESTION]
+
+
+def test_members_see_who_moderates_and_who_was_banned(
+    shared: PlayExchange, member: Browser
+) -> None:
+    (code,) = shared.terminal("play", "invite")["codes"]
+    await_grant(other := shared.visitor(), code)
+    wait_until(lambda: other("GET", "/v1/session").json["account"])
+    account = other("GET", "/v1/session").json["account"]
+    with tables_of(shared) as transaction:
+        address = other("GET", "/v1/session").json["address"]
+        set_role(transaction, bytes.fromhex(address[2:]), "moderator")
+    moderators = member("GET", "/v1/play/moderators").json["data"]
+    assert moderators == [{"account": account, "name": None, "role": "moderator"}]
+
+    shared.terminal("play", "ban", str(account))
+
+    ban = member("GET", "/v1/play/bans").json["data"][0]
+    assert (ban["action"], ban["by"], ban["member"]) == ("ban", "the founder", f"account {account}")
+    assert member("GET", "/v1/play/moderators").json["data"] == []
+
+
+def test_preview_of_an_invitation_says_so_without_repeating_its_code(shared: PlayExchange) -> None:
+    (code,) = shared.terminal("play", "invite")["codes"]
+
+    page = Browser(shared.url)("GET", f"/?invitation={code}").content.decode()
+
+    assert '"og:title" content="You are invited to Quorumbook (play money)"' in page
+    assert code not in page

@@ -95,6 +95,7 @@ def test_statement_has_the_own_accounts_and_no_others(venue: Venue) -> None:
         ("fill", "948.000000", "'=Rain, or snow"),
         ("transfer", "50.000000", ""),
     ]
+    assert not rows[0].keys() & {"log_index", "ordinal", "part"}
     for stranger in (other, agent):
         assert stranger("GET", f"/v1/statement?cursor={rows[0]['account']}").status == 422
 

@@ -13,6 +13,7 @@ from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.catalogue.lines import Line, LineKind, line_of
 from quorumbook.cluster.runtime.catalogue.parlay_legs import HouseTerms, Offer
 from quorumbook.cluster.runtime.catalogue.parlay_prices import Bet, Leg
+from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.maker.house.exposure import Exposure
 from quorumbook.cluster.services.markets.maker.house.losses import within_limits
@@ -92,6 +93,11 @@ def test_spread_of_either_sign_stays_with_its_team_when_the_provider_swaps_the_s
     teams = ["Owls 1", "Foxes 1"][::order]
     ended = fixture_of(table, game(1, 100, state="over", teams=teams, score=score[::order]))
     assert pays(table, fixture_of(table, game(1, 100)), ended, "s-1.5", "s+1.5", "o8.5") == paid
+    listed = fixture_of(table, game(1, 100))
+    for match in (line_match(table, listed, "o8.5"), table.event(listed).markets[0].match):
+        found = match and payout(match, ended, BEGINS * 10**9)
+        assert found
+        assert found.score == FinalScore("Owls 1", "Foxes 1", *score)
 
 
 def series(*winners: int | None, **fields: object) -> dict[str, Any]:
