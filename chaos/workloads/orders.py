@@ -7,6 +7,7 @@ from quorumbook.chaos.workloads import accounts
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.workload import Write
 from quorumbook.node.domain import terms
+from quorumbook.node.domain.commands import EVEN_IF_WAITING
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 _LATEST: Final = 8
@@ -93,7 +94,8 @@ def _named(random: Random, known: Knowledge) -> tuple[int, int, int]:
 
 def cancel(frames: CommandFrames, random: Random, known: Knowledge) -> None:
     """Cancel an order that may have ended."""
-    frames.cancel(known.account, *_named(random, known))
+    market, number, name = _named(random, known)
+    frames.cancel(known.account, market, number, EVEN_IF_WAITING if number % 2 else name)
 
 
 def reduce(frames: CommandFrames, random: Random, known: Knowledge) -> None:

@@ -639,9 +639,9 @@ def _group(fields: tuple[Any, ...]) -> OrderGroupRecord:
         account=fields[1],
         limit=fields[2],
         state=fields[3],
-        watermark=fields[4],
-        newest=fields[5],
-        buckets=fields[6:22],
+        watermark=fields[5],
+        newest=fields[6],
+        buckets=fields[7:23],
     )
 
 

@@ -185,6 +185,7 @@ class GroupRecord(NamedTuple):
     account: int
     limit: int
     state: int
+    resetter: int
     watermark: int
     newest: int
     buckets: tuple[int, ...]
@@ -192,7 +193,7 @@ class GroupRecord(NamedTuple):
     @classmethod
     def of_fields(cls, *fields: int) -> GroupRecord:
         """Return the record of these fields, the buckets one by one."""
-        return cls._make((*fields[:6], fields[6:]))
+        return cls._make((*fields[:7], fields[7:]))
 
     def filled(self, now_ns: int) -> int:
         """Return the lots that count at a time: of its second and the 15 before it."""

@@ -44,7 +44,11 @@ TERMS_SELF_TRADE: Final = 80  # i16
 TERMS_SIZE: Final = 88
 
 CANCEL: Final = 2
-"""Cancels an order."""
+"""Cancels an order.
+
+Since rules 10, `client_order_id` can be -1, EVEN_IF_WAITING, beside an `order_id`: an order in a
+taker delay then still trades, but its remainder does not rest.
+"""
 # As in FOR_ORDER: account, market, order_id, client_order_id.
 CANCEL_SIZE: Final = 40
 
@@ -841,6 +845,8 @@ MAX_CLIENT_COMMAND: Final = 63
 MAX_COMMAND: Final = 127
 """The highest number that a command can have."""
 
+EVEN_IF_WAITING: Final = -1
+"""The `client_order_id` of a CANCEL that also reaches an order in a taker delay."""
 QUOTE_LEGS: Final = 8
 """The most legs of a QUOTE."""
 

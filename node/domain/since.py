@@ -158,3 +158,7 @@ VOIDS_LEAVE_OUT_LOSERS: Final = 10
 """A void can pay 0 for the outcomes that are eliminated, while the others share."""
 LATE_OUTCOMES_WAIT_FOR_RIVALS: Final = 10
 """One member of staff cannot open an outcome for the first time while a rival is halted."""
+APPROVALS_RESET_OWN_GROUPS: Final = 10
+"""An approval may reset an order group that it made, until anybody else triggers or lowers it."""
+CANCELS_REACH_WAITING_ORDERS: Final = 10
+"""A cancel with EVEN_IF_WAITING keeps the remainder of an order in a taker delay from resting."""

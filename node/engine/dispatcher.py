@@ -413,7 +413,7 @@ class Dispatcher:
         if kind == layout.ORDER_GROUP_SET:
             return order_groups.set_group(state, key, frame, offset, result)
         if kind == layout.ORDER_GROUP_RESET:
-            return order_groups.reset_group(state, frame, offset, result)
+            return order_groups.reset_group(state, key, frame, offset, result)
         if kind == layout.ORDER_GROUP_TRIGGER:
             return order_groups.trigger_group(state, key, frame, offset, result)
         if kind == layout.SPLIT:

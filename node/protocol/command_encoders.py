@@ -107,7 +107,8 @@ class CommandEncoders(FrameBuffer):
     def cancel(self, account: i64, market: i64, order_id: i64, client_order_id: i64) -> None:
         """Write the command CANCEL.
 
-        Cancels an order.
+        Cancels an order. Since rules 10, `client_order_id` can be -1, EVEN_IF_WAITING, beside an
+        `order_id`: an order in a taker delay then still trades, but its remainder does not rest.
 
         - `account`: account that the command is for
         - `market`: market of the order or the shares

@@ -10,7 +10,7 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import limits, terms
+from quorumbook.node.domain import limits, since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY
 from quorumbook.node.engine.records.background_job import CLOSE_GROUP, BackgroundJob
@@ -81,6 +81,13 @@ def set_group(state: State, sender: Key, frame: bytes, offset: i64, result: Comm
         known = OrderGroup(account, number)
         state.registers.order_groups.add(known)
     state.touch(known.page)
+    if is_new:
+        is_own = (
+            sender.approval is not None and state.rules_version >= since.APPROVALS_RESET_OWN_GROUPS
+        )
+        known.resetter = sender.number if is_own else 0
+    elif lots < known.limit:
+        note_tightening(state, sender, known)
     known.limit = lots
     result.value = number
     if lots == 0:
@@ -117,7 +124,19 @@ def check_known(state: State, sender: Key, group: OrderGroup | None, lots: i64) 
     return Code.OK if may_use_group(state, sender, group) else Code.AGENT_NOT_ITS_ORDER
 
 
-def reset_group(state: State, frame: bytes, offset: i64, result: CommandResult) -> Code:
+def note_tightening(state: State, sender: Key, group: OrderGroup) -> None:
+    """End an approval's right to reset a group for good, if somebody else restricts that.
+
+    Otherwise a stolen key could undo what the owner does about it.
+    """
+    if group.resetter != 0 and group.resetter != sender.number:
+        state.touch(group.page)
+        group.resetter = 0
+
+
+def reset_group(
+    state: State, sender: Key, frame: bytes, offset: i64, result: CommandResult
+) -> Code:
     """Let a group fill up to its limit again. Its cancelled orders do not return."""
     group = find_group(state, frame, offset)
     if group is None:
@@ -125,6 +144,10 @@ def reset_group(state: State, frame: bytes, offset: i64, result: CommandResult) 
     code = check_halt(state, group.account, None)
     if code is not Code.OK:
         return code
+    if sender.agent is not None and group.resetter != sender.number:
+        return Code.AGENT_ACTION_NOT_ALLOWED
+    if not may_use_group(state, sender, group):  # No budget would bound the others' orders.
+        return Code.AGENT_NOT_ITS_ORDER
     state.touch(group.page)
     group.state = terms.GROUP_ACTIVE
     group.fills.empty(state.stamp_ns)
@@ -148,6 +171,7 @@ def trigger_group(
         return code
     if not may_use_group(state, sender, group):
         return Code.AGENT_NOT_ITS_ORDER
+    note_tightening(state, sender, group)
     if group.state == terms.GROUP_ACTIVE:
         state.touch(group.page)
         end_group(state, group, terms.GROUP_TRIGGERED)

@@ -11,7 +11,7 @@ from quorumbook.node.engine.orders.cancel import find_order
 from quorumbook.node.engine.records.agent import Approval
 from quorumbook.node.engine.records.fields import i32_at
 from quorumbook.node.engine.records.session import Key
-from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents, only_takes_out
+from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agent, only_takes_out
 from quorumbook.node.engine.risk.pre_trade_checks import allows_market
 from quorumbook.node.engine.state.state import State
 
@@ -60,4 +60,5 @@ def check_approved(state: State, approval: Approval, kind: i64, frame: bytes, of
         # Otherwise it could keep another key's order in the book, outside of any budget.
         order = find_order(state, frame, offset)
         return Code.OK if order is None or order.entered_by is key else Code.AGENT_NOT_ITS_ORDER
-    return Code.AGENT_ACTION_NOT_ALLOWED if is_forbidden_for_agents(kind) else Code.OK
+    is_forbidden = is_forbidden_for_agent(key, kind, state.rules_version)
+    return Code.AGENT_ACTION_NOT_ALLOWED if is_forbidden else Code.OK

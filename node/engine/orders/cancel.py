@@ -9,11 +9,12 @@ from librt.strings import read_i64_le
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.engine.orders.delay_start import not_in_book
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.records.waiting_order import WaitingOrder
 from quorumbook.node.engine.risk.own_orders import may_change
 from quorumbook.node.engine.risk.tiny_orders import is_one_too_many
 from quorumbook.node.engine.risk.trading_pauses import check_pause
@@ -63,12 +64,31 @@ def cancel(state: State, key: Key, frame: bytes, offset: i64, result: CommandRes
     """Close one resting order."""
     order = find_order(state, frame, offset)
     if order is None:
-        return not_in_book(state, frame, offset, result)
+        code = not_in_book(state, frame, offset, result)
+        name = read_i64_le(frame, offset + layout.TARGET_CLIENT_ORDER_ID)
+        is_asked = code is not Code.UNKNOWN_ORDER and name == layout.EVEN_IF_WAITING
+        if is_asked and state.rules_version >= since.CANCELS_REACH_WAITING_ORDERS:
+            order_id = read_i64_le(frame, offset + layout.TARGET_ORDER_ID)
+            return cancel_remainder(state, key, state.delays.get(order_id), result)
+        return code
     code = check_removal(state, key, order)
     if code is not Code.OK:
         return code
     result.value = order.id
     close(state, order, terms.CLOSE_BY_USER)
+    return Code.OK
+
+
+def cancel_remainder(state: State, key: Key, waiting: WaitingOrder, result: CommandResult) -> Code:
+    """Keep a waiting order from resting. It still takes what it can, as after CANCEL_ALL."""
+    code = check_removal(state, key, waiting.order)
+    if code is not Code.OK:
+        result.filled = 0
+        return code
+    if waiting.reason == 0:
+        state.touch(waiting.page)
+        waiting.reason = terms.CLOSE_BY_USER
+    result.value = waiting.id
     return Code.OK
 
 

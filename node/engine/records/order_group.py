@@ -61,6 +61,8 @@ class OrderGroup(Record):
         self.number: i64 = number
         self.limit: i64 = 0
         self.state: i64 = GROUP_ACTIVE
+        # The number of the key of the approval that may reset it, or 0.
+        self.resetter: i64 = 0
         self.watermark: i64 = 0
         self.fills: RollingSum = RollingSum(ORDER_GROUP_WINDOW)
         self.first: Membership | None = None
@@ -71,9 +73,18 @@ class OrderGroup(Record):
 
     def encode(self, out: BytesWriter) -> None:
         """Append the record's bytes."""
+        self._encode(out, self.resetter)
+
+    def shown(self) -> bytes:
+        """Return the record for a query. Released clients read `resetter` as part of `state`."""
+        out = BytesWriter()
+        self._encode(out, 0)
+        return out.getvalue()
+
+    def _encode(self, out: BytesWriter, resetter: i64) -> None:
         write_pair(out, self.number, self.account.number)
         write_i64_le(out, self.limit)
-        write_i64_le(out, self.state)
+        write_pair(out, self.state, resetter)
         write_i64_le(out, self.watermark)
         self.fills.encode(out)
 
@@ -169,7 +180,8 @@ def read_group(value: bytes, offset: i64, account: Account) -> OrderGroup:
     """Return the group of `account` in a GROUP record, without its orders."""
     group = OrderGroup(account, i32_at(value, offset + records.GROUP_NUMBER))
     group.limit = read_i64_le(value, offset + records.GROUP_LIMIT)
-    group.state = read_i64_le(value, offset + records.GROUP_STATE)
+    group.state = i32_at(value, offset + records.GROUP_STATE)
+    group.resetter = i32_at(value, offset + records.GROUP_RESETTER)
     group.watermark = read_i64_le(value, offset + records.GROUP_WATERMARK)
     group.fills.read(value, offset + records.GROUP_NEWEST)
     return group

@@ -9,7 +9,7 @@ from __future__ import annotations
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
-from quorumbook.node.domain import terms
+from quorumbook.node.domain import since, terms
 from quorumbook.node.engine.records.session import Key
 
 
@@ -77,16 +77,16 @@ def may_add_risk(kind: i64) -> bool:
     return kind != layout.MERGE_SETS and kind != layout.REDEEM
 
 
-def is_forbidden_for_agents(kind: i64) -> bool:
+def is_forbidden_for_agent(key: Key, kind: i64, rules: i64) -> bool:
     """Return whether only the owner may send a command.
 
     These are commands about money, complete sets and the dead man's switch, and those that lift a
-    block.
+    block. Whether an approval may reset an order group depends on that group.
     """
-    if kind == layout.SPLIT or kind == layout.DEADLINE_SET:
+    if kind == layout.SPLIT or kind == layout.DEADLINE_SET or kind == layout.STOP_LIFT:
         return True
-    if kind == layout.STOP_LIFT or kind == layout.ORDER_GROUP_RESET:
-        return True
+    if kind == layout.ORDER_GROUP_RESET:
+        return key.approval is None or rules < since.APPROVALS_RESET_OWN_GROUPS
     if kind > layout.ON_DISCONNECT:
         is_bet = kind == layout.PARLAY_PLACE or kind == layout.PARLAY_CASH_OUT
         return not is_bet and kind != layout.KEEP_ALIVE

@@ -14,7 +14,7 @@ from quorumbook.node.engine.risk.command_kinds import (
     is_blocked_by_kill_switch,
     is_cancel,
     is_emergency_command,
-    is_forbidden_for_agents,
+    is_forbidden_for_agent,
     may_add_risk,
 )
 from quorumbook.node.engine.risk.rate_limits import (
@@ -90,7 +90,7 @@ def admit_agent(state: State, key: Key, kind: i64, items: i64, result: CommandRe
     assert agent is not None
     if agent.expiry_ns <= state.stamp_ns:
         return Code.AGENT_EXPIRED
-    if is_forbidden_for_agents(kind):
+    if is_forbidden_for_agent(key, kind, state.rules_version):
         return Code.AGENT_ACTION_NOT_ALLOWED
     if is_cancel(kind) or is_emergency_command(kind) or kind == layout.KEEP_ALIVE:
         return Code.OK

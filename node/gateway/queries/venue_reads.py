@@ -423,7 +423,7 @@ class VenueReads:
         return QueryResult(
             records.GROUP_SIZE,
             len(chosen),
-            b"".join(record_bytes(group) for group in chosen),
+            b"".join(group.shown() for group in chosen),
             chosen[-1].number if most < len(listed) else 0,
         )
 

@@ -10,8 +10,10 @@ from quorumbook.node.domain import command_senders
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_senders import COMMAND_SENDERS, COMMAND_SINCE
 from quorumbook.node.domain.command_sizes import CLIENT_COMMAND_SIZES, COMMAND_SIZES
+from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.terms import Role
-from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agents, may_add_risk
+from quorumbook.node.engine.records.session import Key
+from quorumbook.node.engine.risk.command_kinds import is_forbidden_for_agent, may_add_risk
 from quorumbook.node.protocol import refusals
 from quorumbook.node.protocol.admin_commands import ActFinder
 from quorumbook.node.protocol.encoding import encode_trace_context
@@ -141,4 +143,4 @@ def test_new_account_command_type_is_denied_to_everybody_until_it_has_a_row(
     for session in (driver.operator, *(driver.open_session(key_of(n)) for n in (1, 2, 3))):
         assert send(driver, session, NEW) == Code.NOT_PERMITTED
     assert may_add_risk(NEW)
-    assert is_forbidden_for_agents(NEW)
+    assert is_forbidden_for_agent(Key(1, Role.TRADER, 1, bytes(32)), NEW, NEWEST_RULES)

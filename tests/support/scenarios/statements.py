@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
+from quorumbook.node.domain.commands import EVEN_IF_WAITING
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import (
     AccountMode,
@@ -176,12 +177,13 @@ def _place(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
 
 @sentence(
     r"(?:for (?P<owner>\w+) )?cancels (?P<by>client id of )?(?P<label>(?!everything)\w+)"
-    r"(?: in (?P<market>\w+))?"
+    r"(?: in (?P<market>\w+))?(?P<even> even if it waits)?"
 )
 def _cancel(names: Names, speaker: str, match: re.Match[str]) -> Meaning:
     account = names.account(match["owner"] or speaker)
     market = names.market(match["market"]) if match["market"] else 0
-    return Meaning(c.Cancel(account, market, *ids_of(names, match)))
+    order_id, name = ids_of(names, match)
+    return Meaning(c.Cancel(account, market, order_id, EVEN_IF_WAITING if match["even"] else name))
 
 
 def ids_of(names: Names, match: re.Match[str]) -> tuple[int, int]:
