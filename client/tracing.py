@@ -10,6 +10,7 @@ from contextvars import ContextVar
 from typing import Final
 
 from quorumbook.node.protocol.encoding import encode_trace_context
+from quorumbook.node.protocol.messages import CONTEXT_SPAN_ID, CONTEXT_TRACE_ID
 
 _TRACEPARENT: Final = re.compile(
     r"(?!ff)(?P<version>[0-9a-f]{2})-(?!0{32})(?P<trace_id>[0-9a-f]{32})"
@@ -48,6 +49,13 @@ def sampled_span(traceparent: str) -> tuple[bytes, bytes] | None:
 def _frame_of(traceparent: str) -> bytes:
     span = sampled_span(traceparent)
     return encode_trace_context(*span) if span else b""
+
+
+def current_traceparent() -> str | None:
+    """Return the span of `current_frame` as a W3C header, or None."""
+    if not (frame := current_frame()):
+        return None
+    return f"00-{frame[CONTEXT_TRACE_ID:CONTEXT_SPAN_ID].hex()}-{frame[CONTEXT_SPAN_ID:].hex()}-01"
 
 
 def current_frame() -> bytes:

@@ -36,6 +36,9 @@ class Sent(NamedTuple):
 class CommandSender:
     """Sends commands in a session and waits for their replies."""
 
+    slot = 0
+    """Of the approvals under which a broker acts."""
+
     def __init__(
         self,
         session: TradeSession,
@@ -161,7 +164,7 @@ class SlotSender(CommandSender):
     def __init__(self, sender: CommandSender, slot: int) -> None:
         """Share the session of `sender`."""
         super().__init__(sender.session, sender._waiters, sender._reply_seconds, sender.names)  # noqa: SLF001 - of the base class
-        self._slot = slot
+        self.slot = slot
 
     def submit(self, write: Write) -> asyncio.Future[Reply]:
         """Send a command in the slot at once."""
@@ -172,7 +175,7 @@ class SlotSender(CommandSender):
 
     def _in_slot(self, write: Write) -> Write:
         def write_in_slot(frames: CommandFrames) -> None:
-            frames.slot = self._slot
+            frames.slot = self.slot
             try:
                 write(frames)
             finally:

@@ -53,8 +53,11 @@ def _harmless(sequence: int, frame: bytes) -> bytes:
     at = commands.FRAME_TYPE
     kind = int.from_bytes(frame[at : at + 2], "little")
     resumes = kind == commands.PAUSE and field_i32(frame, commands.PAUSE_LEVEL) == PauseLevel.NONE
-    if kind not in _DROPPED and not resumes:
-        return frame
+    return no_op(sequence, frame) if kind in _DROPPED or resumes else frame
+
+
+def no_op(sequence: int, _replaced: bytes) -> bytes:
+    """Return a command that the exchange rejects, to send in the place of another."""
     nothing = CommandFrames(sequence)
     nothing.cancel(0, 0, 0, 0)
     return nothing.take()

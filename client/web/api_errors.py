@@ -21,11 +21,18 @@ class ApiError(ClientError):
 
 
 def error_of(answer: Json) -> ApiError | None:
-    """Return the error that an answer describes, or the result of one joined order."""
+    """Return the error that an answer describes."""
     if not ("code" in answer and "status" in answer and "message" in answer):
         return None
     where = f"{answer['field']}: " if answer.get("field") else ""
     return ApiError(answer["status"], answer["code"], where + answer["message"], answer)
+
+
+def copy_of(error: ApiError) -> ApiError:
+    """Return the same error for another call, which adds its own idempotency key."""
+    copy = type(error)(error.status, error.code, str(error))
+    copy.wait_seconds = error.wait_seconds
+    return copy
 
 
 def closed_error() -> ApiError:

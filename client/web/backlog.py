@@ -1,12 +1,14 @@
 """Keeps reading a channel while a program is busy, so that the program never works on the past.
 
-A channel of states merges what has come meanwhile. A channel of events keeps all of it.
+A channel of states merges what has come meanwhile, by market.
+A channel of events keeps all of it.
 """
 
 import asyncio
-from collections import deque
+from collections import OrderedDict
 from collections.abc import AsyncGenerator, Callable
 from contextlib import aclosing
+from itertools import count
 from typing import Final
 
 from quorumbook.client.web.requests import Json
@@ -20,13 +22,17 @@ _KEYS: Final = {"tickers": "market", "live_prices": "series", "scores": "event"}
 async def read_ahead(source: AsyncGenerator[Json], channel: str) -> AsyncGenerator[Json]:
     """Yield the messages of a channel, and raise its error after them."""
     merge = _merger_of(channel)
-    unread: deque[Json] = deque()
+    unread: OrderedDict[int, Json] = OrderedDict()
+    numbers = count()
     has_news, has_room = asyncio.Event(), asyncio.Event()
 
     async def read() -> None:
         async with aclosing(source):
             async for message in source:
-                unread.append(merge(unread.pop(), message) if unread and merge else message)
+                place = message.get("market") or 0 if merge else next(numbers)
+                unread[place] = (
+                    merge(unread[place], message) if merge and place in unread else message
+                )
                 has_news.set()
                 if len(unread) >= MESSAGES_MAX:
                     has_room.clear()
@@ -38,7 +44,7 @@ async def read_ahead(source: AsyncGenerator[Json], channel: str) -> AsyncGenerat
         while unread or not reading.done():
             if unread:
                 has_room.set()
-                yield unread.popleft()
+                yield unread.popitem(last=False)[1]
             else:
                 has_news.clear()
                 await has_news.wait()

@@ -30,6 +30,7 @@ Interval = Literal["1s", "10s", "1m", "5m", "15m", "1h", "6h", "1d"]
 RETRY_SECONDS_MAX: Final = 90
 """The web API recognises a repeated request for two minutes."""
 _NUMBERS_AT_ONCE: Final = 500
+_BOOKS_MAX: Final = 500
 _CANDLES_AT_ONCE: Final = 4_000
 _SECONDS: Final = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}
 _ENDED: Final = frozenset({"closed", "resolved", "voided"})
@@ -188,10 +189,26 @@ class MarketData:
         """Return the same with the limits of one parlay."""
         return read(await self._api.get("/v1/parlay-legs"), answers.LegsOnOffer)
 
+    async def reward_terms(self) -> answers.RewardTerms:
+        """Return the markets that pay for liquidity, with the orders that count there."""
+        return read(await self._api.get("/v1/rewards"), answers.RewardTerms)
+
     async def watch_book(self, market: MarketName) -> AsyncGenerator[WatchedBook]:
         """Yield the newest book now and whenever it has changed, also across lost connections."""
-        topic = {"channel": "book", "market": await self._number(market)}
-        async with aclosing(whole_books(self._channel(topic))) as books:
+        async with aclosing(self.watch_books([market])) as books:
+            async for one in books:
+                yield one
+
+    async def watch_books(self, markets: Iterable[MarketName]) -> AsyncGenerator[WatchedBook]:
+        """Do the same for up to 500 markets, on one connection. Each book names its `market`.
+
+        A slow program gets only the newest book of each market.
+        """
+        numbers = dict.fromkeys([await self._number(one) for one in markets])
+        if not 0 < len(numbers) <= _BOOKS_MAX:
+            raise ArgumentError("the number of markets", len(numbers), f"1 to {_BOOKS_MAX}")
+        topics = [{"channel": "book", "market": one} for one in numbers]
+        async with aclosing(whole_books(self._channel(*topics))) as books:
             async for one in books:
                 yield one
 
@@ -205,9 +222,9 @@ class MarketData:
             async for one in messages:
                 yield one
 
-    def _channel(self, topic: Json) -> Channel:
+    def _channel(self, *topics: Json) -> Channel:
         api = self._api
-        return Channel(str(api.http.base_url).rstrip("/"), api.key, topic, api.retry_seconds)
+        return Channel(api.url, api.key, topics, api.retry_seconds)
 
     async def _number(self, market: MarketName) -> int:
         if isinstance(market, answers.Market):

@@ -3,7 +3,7 @@
 import asyncio
 import hmac
 import time
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from ssl import SSLCertVerificationError
 from typing import Final, Self
@@ -12,8 +12,8 @@ from urllib.parse import urlencode
 import httpx2
 import msgspec
 
+from quorumbook.client.tracing import current_traceparent
 from quorumbook.client.web.api_errors import ApiError, Json, closed_error, error_of
-from quorumbook.client.web.joined_orders import ORDERS_PATH, JoinedOrders
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.messages import shown
 from quorumbook.config.outgoing.proxies import usable_proxy_of
@@ -23,7 +23,8 @@ __all__ = ["ApiError", "ApiKey", "Json", "WebApi", "certificate_error", "connect
 RETRY_SECONDS: Final = 15.0
 """Longer than a failover or the restart of a web process, shorter than MCP clients wait."""
 REQUEST_SECONDS: Final = 10.0
-_PAUSE_SECONDS: Final = 0.5
+PAUSE_SECONDS: Final = 0.5
+"""The shortest pause before a repeat."""
 _PAGE: Final = 500
 _UNKNOWN_KEYS_MAX: Final = 10_000
 _NOT_SENT: Final = (httpx2.ConnectError, httpx2.ConnectTimeout, httpx2.PoolTimeout)
@@ -100,11 +101,9 @@ class WebApi:
         """Whether an attempt of a write has ended without a result."""
         self._unknown: dict[str, tuple[str, str]] = {}
         """The code and the message for the latest idempotency keys whose write may have run."""
-        self._joined: Final = JoinedOrders(self._send_once)
 
     async def close(self) -> None:
-        """End the connections. Orders that have not left are not sent."""
-        await self._joined.close()
+        """End the connections."""
         await self.http.aclose()
 
     def note_unknown(self, error: ApiError, idempotency_key: str) -> None:
@@ -114,6 +113,19 @@ class WebApi:
             self._unknown[idempotency_key] = error.code, str(error)
             if len(self._unknown) > _UNKNOWN_KEYS_MAX:
                 del self._unknown[next(iter(self._unknown))]
+
+    def earlier_unknown(self, idempotency_key: str) -> ApiError | None:
+        """Return the error of an earlier write with this key, if that may have run."""
+        if (earlier := self._unknown.get(idempotency_key)) is None:
+            return None
+        error = ApiError("unknown", *earlier)
+        error.idempotency_key = idempotency_key
+        return error
+
+    @property
+    def url(self) -> str:
+        """The site's origin."""
+        return str(self.http.base_url).rstrip("/")
 
     def without_retries(self) -> WebApi:
         """Return the same API, which sends each request only once."""
@@ -166,39 +178,22 @@ class WebApi:
         target = f"{path}?{urlencode(given)}" if given else path
         content = b"" if body is None else msgspec.json.encode(body)
         deadline = time.monotonic() + self.retry_seconds
-        unknown: ApiError | None = None
-        if earlier := self._unknown.get(idempotency_key):
-            unknown = ApiError("unknown", *earlier)
-            unknown.idempotency_key = idempotency_key
-        is_order = method == "POST" and target == ORDERS_PATH and content and idempotency_key
-        if is_order:
-            attempt = self._joined.send(content, idempotency_key)
-        else:
-            await self._joined.let_orders_go_first(method, target)
-            attempt = self._send_once(method, target, content, idempotency_key)
+        unknown = self.earlier_unknown(idempotency_key)
         while True:
             try:
-                return await attempt
+                return await self._send_once(method, target, content, idempotency_key)
             except ApiError as error:
                 error.idempotency_key = idempotency_key
                 if error.status == "unknown":
                     unknown = error
                     self.note_unknown(error, idempotency_key)
-                pause = max(error.wait_seconds, _PAUSE_SECONDS)
+                pause = max(error.wait_seconds, PAUSE_SECONDS)
                 if error.status == "rejected" or time.monotonic() + pause > deadline:
                     # Only the engine's rejection shows that an earlier attempt did nothing either.
                     raise (error if error.is_from_engine else unknown or error) from None
                 await asyncio.sleep(pause)
-            attempt = self._send_once(method, target, content, idempotency_key)
 
-    async def _send_once(
-        self,
-        method: str,
-        target: str,
-        body: bytes,
-        idempotency_key: str,
-        on_written: Callable[[], None] | None = None,
-    ) -> Json:
+    async def _send_once(self, method: str, target: str, body: bytes, idempotency_key: str) -> Json:
         if self.http.is_closed:
             raise closed_error()
         headers = (
@@ -208,11 +203,12 @@ class WebApi:
             headers["Idempotency-Key"] = idempotency_key
         headers |= signed_headers(self.key, method, target, body, idempotency_key)
         is_write = bool(idempotency_key)
-        content = body if on_written is None else _and_then(body, on_written)
+        if traceparent := current_traceparent():
+            headers["traceparent"] = traceparent
         try:
             # The pool's own limit holds for each read, and an answer can come byte by byte.
             async with asyncio.timeout(REQUEST_SECONDS):
-                response = await self.http.request(method, target, content=content, headers=headers)
+                response = await self.http.request(method, target, content=body, headers=headers)
         except (httpx2.HTTPError, TimeoutError) as error:
             if distrust := certificate_error(error, str(self.http.base_url)):
                 raise distrust from None
@@ -239,11 +235,6 @@ class WebApi:
         if may_have_run:
             return ApiError("unknown", "outcome_unknown", message)
         return ApiError("refused", "exchange_unreachable", message)
-
-
-async def _and_then(body: bytes, on_written: Callable[[], None]) -> AsyncIterator[bytes]:
-    yield body
-    on_written()  # The pool asks for more only when it has written that.
 
 
 def _decode(content: bytes) -> Json | None:

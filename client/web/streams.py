@@ -3,7 +3,7 @@
 import asyncio
 import logging
 import random
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, replace
 from typing import Final
@@ -43,55 +43,49 @@ _log = logging.getLogger("quorumbook")
 
 
 class Channel:
-    """One subscription, with a connection of its own."""
+    """Subscriptions to one channel, for one market or many, with a connection of their own."""
 
-    def __init__(self, url: str, key: ApiKey | None, topic: Json, patience_seconds: float) -> None:
+    def __init__(
+        self, url: str, key: ApiKey | None, topics: Sequence[Json], patience_seconds: float
+    ) -> None:
         """Give up after `patience_seconds` only if the channel has never worked."""
-        self._url, self._key, self._topic = url, key, topic
+        self._url, self._key, self._topics = url, key, topics
+        self._name: str = topics[0]["channel"]
         self._patience_seconds = patience_seconds
-        self._sequence: int | None = None
+        self._sequences: dict[int, int] = {}
+        """By market, or under 0."""
         self._has_worked = False
 
     def messages(self) -> AsyncGenerator[Json]:
         """Yield a snapshot, and then updates or a newer snapshot. Raises ApiError."""
-        return read_ahead(self._received(), self._topic["channel"])
+        return read_ahead(self._received(), self._name)
 
     async def _received(self) -> AsyncGenerator[Json]:
         clock, (pause, longest) = asyncio.get_running_loop().time, _PAUSES_SECONDS
         give_up_at = clock() + self._patience_seconds
         while True:
             try:
-                async with await self._connect() as socket:
+                target = f"/v1/stream?nonce={uuid4()}"  # A signature opens only one connection.
+                headers = signed_headers(self._key, "GET", target, b"")
+                async with await open_socket(self._url, target, headers) as socket:
                     await self._subscribe(socket)
                     while (message := await self._next(socket)) is not None:
                         pause, self._has_worked = _PAUSES_SECONDS[0], True
                         yield message
             except (ApiError, OSError, WebSocketException) as cause:
-                error = certificate_error(cause, self._url) or _as_api_error(cause)
+                error = as_api_error(cause, self._url)
                 if error.status == "rejected" or (not self._has_worked and clock() > give_up_at):
                     raise error from None
                 pause = max(pause, error.wait_seconds)
             await asyncio.sleep(pause * random.uniform(1, 1.5))  # noqa: S311 - only spreads the load
             pause = min(longest, 2 * pause)
 
-    async def _connect(self) -> ClientConnection:
-        target = f"/v1/stream?nonce={uuid4()}"  # A signature opens only one connection.
-        return await connect(
-            self._url.replace("http", "ws", 1) + target,
-            additional_headers=signed_headers(self._key, "GET", target, b""),
-            ssl=tls_context() if self._url.startswith("https") else None,
-            proxy=usable_proxy_of(self._url),
-            open_timeout=REQUEST_SECONDS,
-            close_timeout=1,
-            ping_interval=None,
-            max_size=_MESSAGE_BYTES_MAX,
-        )
-
     async def _subscribe(self, socket: ClientConnection) -> None:
-        if self._topic["channel"] != "account":  # Only that one can continue where it was.
-            self._sequence = None
-        after = {} if self._sequence is None else {"after": self._sequence}
-        await socket.send(msgspec.json.encode({"op": "subscribe", **self._topic, **after}).decode())
+        if self._name != "account":  # Only that one can continue where it was.
+            self._sequences.clear()
+        after = {"after": self._sequences[0]} if self._sequences else {}
+        for topic in self._topics:
+            await socket.send(msgspec.json.encode({"op": "subscribe", **topic, **after}).decode())
 
     async def _next(self, socket: ClientConnection) -> Json | None:
         """Return the next message of the channel; None if one is missing before it."""
@@ -102,18 +96,36 @@ class Channel:
                 is_passing = any(one in message["code"] for one in _PASSING)
                 status = "refused" if is_passing else "rejected"
                 raise ApiError(status, message["code"], message["message"], message)
-            if message["type"] == "update" and message["previous"] != self._sequence:
+            market = message.get("market") or 0
+            if message["type"] == "update" and message["previous"] != self._sequences.get(market):
                 return None
             if message["type"] in {"snapshot", "update"}:
                 if message.get("events_missed"):
-                    _log.warning(_EVENTS_MISSED, self._sequence)
-                self._sequence = message["sequence"]
+                    _log.warning(_EVENTS_MISSED, self._sequences.get(market))
+                self._sequences[market] = message["sequence"]
                 return message
 
 
-def _as_api_error(cause: Exception) -> ApiError:
+async def open_socket(url: str, target: str, headers: dict[str, str]) -> ClientConnection:
+    """Return a new WebSocket to a site. Raises ApiError, OSError, WebSocketException."""
+    return await connect(
+        url.replace("http", "ws", 1) + target,
+        additional_headers=headers,
+        ssl=tls_context() if url.startswith("https") else None,
+        proxy=usable_proxy_of(url),
+        open_timeout=REQUEST_SECONDS,
+        close_timeout=1,
+        ping_interval=None,
+        max_size=_MESSAGE_BYTES_MAX,
+    )
+
+
+def as_api_error(cause: Exception, url: str) -> ApiError:
+    """Return what the failure of a WebSocket means for its user."""
     if isinstance(cause, ApiError):
         return cause
+    if distrust := certificate_error(cause, url):
+        return distrust
     if isinstance(cause, ConnectionClosed) and cause.rcvd and cause.rcvd.code == _KEY_ENDED:
         return ApiError("rejected", "key_invalid", "the API key was revoked, or has expired")
     if isinstance(cause, InvalidStatus) and cause.response.status_code not in PASSING_STATUSES:
@@ -134,12 +146,13 @@ class WatchedBook(answers.Book):
 
 
 async def whole_books(channel: Channel) -> AsyncGenerator[WatchedBook]:
-    """Yield the newest book whenever it has changed. Raises ApiError."""
+    """Yield the newest book of a market whenever it has changed. Raises ApiError."""
     async with aclosing(channel.messages()) as messages:
-        book: Json = {}
+        books: dict[int, Json] = {}
         async for message in messages:
-            book = message if message["type"] == "snapshot" else changed_book(book, message)
-            yield read(book, WatchedBook)
+            market, is_whole = message["market"], message["type"] == "snapshot"
+            books[market] = message if is_whole else changed_book(books[market], message)
+            yield read(books[market], WatchedBook)
 
 
 async def whole_accounts(

@@ -4,13 +4,21 @@ import asyncio
 import logging
 from collections.abc import AsyncGenerator, Iterable, Mapping
 from contextlib import aclosing, suppress
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
 from typing import Any, Final, Literal, NamedTuple, Self
 from uuid import uuid4
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.search_words import fold
+from quorumbook.client.tracing import current_traceparent
 from quorumbook.client.web import answers
+from quorumbook.client.web.command_socket import NoSocketError
 from quorumbook.client.web.market_data import MarketData, MarketName
+from quorumbook.client.web.ordered_calls import EVERYTHING, Call, Kind, Scope, numbered
+from quorumbook.client.web.ordered_line import OrderedLine
+from quorumbook.client.web.own_account import OwnAccount, own_accounts
 from quorumbook.client.web.requests import ApiError, Json, WebApi
 from quorumbook.client.web.streams import whole_accounts
 from quorumbook.client.web.values import (
@@ -32,6 +40,9 @@ Leg = tuple[MarketName, str] | answers.PricedLeg
 """A market and an outcome, or a leg of a preview."""
 _HEARTBEAT_SECONDS: Final = 2.0
 """The exchange waits ten. More frequent ones leave more of that time for an outage."""
+_OVER_HTTP: Final = (
+    "this cancel goes over HTTP, so it cannot vouch for earlier orders without an answer: %s"
+)
 _log = logging.getLogger(__name__)
 
 
@@ -44,6 +55,15 @@ class Quote(NamedTuple):
     price: Amount
     shares: Amount
     replaces: str | None = None
+    group: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cancellation(answers.CancelledAll):
+    """What a cancel has done. `waiting` counts orders in a taker delay, which can still trade."""
+
+    is_ordered: bool = True
+    """False if it had to go over HTTP. An earlier order without an answer can then still appear."""
 
 
 class WebClient(MarketData):
@@ -52,6 +72,9 @@ class WebClient(MarketData):
     Wherever it takes an `outcome`, that is "yes", "no" or the name of a side, such as a team.
     A write is executed once, however often the client has to send it. If an ApiError has the
     `status` "unknown", repeat the call with its `idempotency_key` within two minutes.
+
+    Orders, quotes, amendments and the commands of groups reach the exchange in the order of their
+    calls. A cancel ends the earlier ones that it covers, and never a later one.
     """
 
     _heartbeats: asyncio.Task[None] | None = None
@@ -69,7 +92,12 @@ class WebClient(MarketData):
         if self._heartbeats is not None:
             self._heartbeats.cancel()
             await asyncio.wait([self._heartbeats])
+        await self._line.close()
         await self._api.close()
+
+    @cached_property
+    def _line(self) -> OrderedLine:
+        return OrderedLine(self._api)
 
     async def request(
         self,
@@ -180,8 +208,10 @@ class WebClient(MarketData):
         lines, _ = await self._api.items("/v1/statement", {}, None, None)
         return "".join(f"{line}\r\n" for line in lines)
 
+    @numbered
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,
+        made: int,
         market: MarketName,
         side: Side,
         outcome: str,
@@ -193,6 +223,7 @@ class WebClient(MarketData):
         expires_at: Moment | None = None,
         client_order_id: str | int | None = None,
         reduce_only: bool = False,
+        group: int | None = None,
         heartbeat: bool = False,
         idempotency_key: str = "",
     ) -> answers.Placed:
@@ -200,12 +231,11 @@ class WebClient(MarketData):
 
         With `heartbeat`, the exchange cancels it within 12 seconds after this client has stopped.
         During an outage the order is sent again for `retry_seconds`, even an IOC order. With an
-        `expires_at`, it cannot trade later than that. Calls at the same moment share one request,
-        and each has its own answer, error and retries.
+        `expires_at`, it cannot trade later than that. `group` is the number of an order group.
         """
         shares, spend, expires_at = or_none(shares), or_none(spend), or_none(expires_at)
         usual = "ioc" if spend is not None else "gtc" if expires_at is None else "gtd"
-        body = await self._outcome(market, outcome) | {
+        body = {
             "side": side,
             "price": amount("price", price),
             "shares": None if shares is None else amount("shares", shares),
@@ -213,28 +243,45 @@ class WebClient(MarketData):
             "time_in_force": or_none(time_in_force) or usual,
             "expires_at": None if expires_at is None else milliseconds("expires_at", expires_at),
             "client_order_id": None if is_missing(client_order_id) else str(client_order_id),
-            "reduce_only": bool(reduce_only),
-            "heartbeat": self._beats(is_wanted=heartbeat),
+            "reduce_only": bool(reduce_only) or None,
+            "group": _optional_group(group),
+            "heartbeat": self._beats(is_wanted=heartbeat) or None,
         }
-        return await self._write("POST", "/v1/orders", given(body), answers.Placed, idempotency_key)
+        call = self._line.enter(Kind.ORDER, made, (EVERYTHING,))
+        try:
+            order = await self._outcome(market, outcome) | given(body)
+            call.scopes = _scopes_of([order])
+            answer = await self._send(call, {"op": "place", "order": order}, idempotency_key)
+        finally:
+            self._line.leave(call)
+        return self._read(answer, answers.Placed, call.key)
 
+    @numbered
     async def quote(
-        self, orders: Iterable[Quote], *, heartbeat: bool = False, idempotency_key: str = ""
+        self,
+        made: int,
+        orders: Iterable[Quote],
+        *,
+        heartbeat: bool = False,
+        idempotency_key: str = "",
     ) -> list[answers.Placed]:
         """Place or replace up to 8 post-only orders in one step: all of them, or none."""
-        terms = [
-            await self._outcome(one.market, one.outcome)
-            | {"side": one.side, "price": amount("price", one.price)}
-            | {"shares": amount("shares", one.shares)}
-            | ({} if is_missing(one.replaces) else {"replaces": str(one.replaces)})
-            for one in orders
-        ]
-        body = {"orders": terms, "heartbeat": self._beats(is_wanted=heartbeat)}
-        form = list[answers.Placed]
-        return await self._write("POST", "/v1/quotes", body, form, idempotency_key, part="orders")
+        call = self._line.enter(Kind.ORDER, made, (EVERYTHING,))
+        try:
+            terms = [
+                await self._outcome(one.market, one.outcome) | _terms_of(one) for one in orders
+            ]
+            call.scopes = _scopes_of(terms)
+            body = {"orders": terms, "heartbeat": self._beats(is_wanted=heartbeat)}
+            answer = await self._send(call, {"op": "quote", "quote": body}, idempotency_key)
+        finally:
+            self._line.leave(call)
+        return self._read(answer.get("orders"), list[answers.Placed], call.key)
 
+    @numbered
     async def amend(
         self,
+        made: int,
         order_id: str | int,
         *,
         price: Amount | None = None,
@@ -242,21 +289,114 @@ class WebClient(MarketData):
         idempotency_key: str = "",
     ) -> answers.Placed:
         """Change the price or the size of an open order."""
-        body = {
+        command = {"op": "amend", "order_id": str(whole("order_id", order_id))} | {
             name: amount(name, one)
             for name, one in given({"price": or_none(price), "shares": or_none(shares)}).items()
         }
-        path = f"/v1/orders/{whole('order_id', order_id)}"
-        return await self._write("PATCH", path, body, answers.Placed, idempotency_key)
+        answer, key = await self._change(made, command, idempotency_key, (EVERYTHING,))
+        return self._read(answer, answers.Placed, key)
 
-    async def cancel(self, order_id: str | int) -> None:
-        """Cancel an open order. The code `unknown_order` means that it is no longer open."""
-        await self.request("DELETE", f"/v1/orders/{whole('order_id', order_id)}")
+    @numbered
+    async def cancel(self, made: int, order_id: str | int) -> Cancellation:
+        """Cancel an open order. The code `unknown_order` means that it is no longer open.
 
-    async def cancel_all(self, market: MarketName | None = None) -> answers.CancelledAll:
-        """Cancel all open orders, or those in one market."""
-        query = {"market": await self._optional_number(market)}
-        return read(await self.request("DELETE", "/v1/orders", query=query), answers.CancelledAll)
+        An order in a taker delay still trades, but its remainder does not rest.
+        """
+        number = whole("order_id", order_id)
+        command = {"op": "cancel", "order_id": str(number), "even_if_waiting": True}
+        call = self._line.enter(Kind.CANCEL_ONE, made)
+        try:
+            return await self._cancel(call, command, ("DELETE", f"/v1/orders/{number}"))
+        finally:
+            self._line.leave(call)
+
+    @numbered
+    async def cancel_all(self, made: int, market: MarketName | None = None) -> Cancellation:
+        """Cancel all open orders, or those in one market.
+
+        Earlier calls for such orders that are still unsent end with the code `cancelled_unsent`.
+        """
+        call = self._line.enter(Kind.CANCEL_MANY, made)
+        try:
+            number = await self._optional_number(market)
+            self._line.cover(call, EVERYTHING if number is None else ("market", number))
+            path = "/v1/orders" if number is None else f"/v1/orders?market={number}"
+            command = given({"op": "cancel_all", "market": number})
+            return await self._cancel(call, command, ("DELETE", path))
+        finally:
+            self._line.leave(call)
+
+    async def order_groups(self) -> Listing[answers.OrderGroup]:
+        """Return the account's order groups, each `active` or `triggered`."""
+        return Listing.of(answers.OrderGroup, (await self._api.get("/v1/order-groups"))["data"])
+
+    @numbered
+    async def limit_group(
+        self, made: int, group: int, shares: Amount, *, idempotency_key: str = ""
+    ) -> None:
+        """Create an order group, or change how many shares its orders may fill in 15 seconds.
+
+        The fill that reaches the limit triggers the group. A key with a budget cannot raise it.
+        """
+        terms = {"group": whole("group", group), "shares": amount("shares", shares)}
+        await self._change(made, {"op": "limit_group", **terms}, idempotency_key)
+
+    @numbered
+    async def reset_group(self, made: int, group: int, *, idempotency_key: str = "") -> None:
+        """Let a group take orders again, and fill up to its limit.
+
+        A key with a budget can reset its own groups, until anybody else triggers or lowers them.
+        """
+        number = whole("group", group)
+        command = {"op": "reset_group", "group": number}
+        await self._change(made, command, idempotency_key, (("group", number),))
+
+    @numbered
+    async def trigger_group(self, made: int, group: int) -> Cancellation:
+        """Cancel the orders of a group, without counting them. It takes no more until a reset."""
+        number = whole("group", group)
+        call = self._line.enter(Kind.CANCEL_MANY, made)
+        try:
+            self._line.cover(call, ("group", number))
+            request = ("POST", f"/v1/order-groups/{number}/trigger")
+            return await self._cancel(call, {"op": "trigger_group", "group": number}, request)
+        finally:
+            self._line.leave(call)
+
+    @numbered
+    async def delete_group(self, made: int, group: int, *, idempotency_key: str = "") -> None:
+        """Delete a group, and cancel its orders. A key with a budget cannot."""
+        command = {"op": "delete_group", "group": whole("group", group)}
+        await self._change(made, command, idempotency_key)
+
+    async def queue_positions(self, market: MarketName) -> Listing[answers.QueuePosition]:
+        """Return how many shares fill before each open order in a market, at its price."""
+        found = await self._api.get("/v1/queue-positions", market=await self._number(market))
+        return Listing.of(answers.QueuePosition, found["data"])
+
+    async def split(
+        self, market: MarketName, shares: Amount, *, idempotency_key: str = ""
+    ) -> answers.Exchanged:
+        """Split cash into pairs of YES and NO. Only an account in the mode `hold` keeps pairs."""
+        path, body = f"{await self._path(market)}/split", {"shares": amount("shares", shares)}
+        return await self._write("POST", path, body, answers.Exchanged, idempotency_key)
+
+    async def merge(
+        self, market: MarketName, shares: Amount, *, idempotency_key: str = ""
+    ) -> answers.Exchanged:
+        """Merge pairs of YES and NO into cash."""
+        path, body = f"{await self._path(market)}/merge", {"shares": amount("shares", shares)}
+        return await self._write("POST", path, body, answers.Exchanged, idempotency_key)
+
+    async def rewards(self) -> answers.OwnRewards:
+        """Return what the wallet has earned by day, and what it was paid."""
+        return read(await self._api.get("/v1/rewards/me"), answers.OwnRewards)
+
+    async def market_rewards(self, day: date | str | None = None) -> Listing[answers.MarketReward]:
+        """Return the liquidity rewards of a day in UTC by market, by default today's so far."""
+        text = f"{day:%Y-%m-%d}" if isinstance(day, date) else day
+        found = await self._api.get("/v1/rewards/me/markets", day=text)
+        return Listing.of(answers.MarketReward, found["data"])
 
     async def preview_parlay(self, legs: Iterable[Leg], stake: Amount) -> answers.ParlayPreview:
         """Return what a parlay would pay now. Each leg is a market and an outcome."""
@@ -316,14 +456,58 @@ class WebClient(MarketData):
             async for message in messages:
                 yield message
 
-    async def _write[Form](
-        self, method: str, path: str, body: Json, form: type[Form], key: str, *, part: str = ""
-    ) -> Form:
-        """Send a write, and read its answer or one part of it. Every error has its key."""
-        key = key or str(uuid4())
-        answer = await self.request(method, path, body, idempotency_key=key)
+    async def watch_own_account(self) -> AsyncGenerator[OwnAccount]:
+        """Yield the account's open orders, positions and cash, now and after each change."""
+        async with aclosing(own_accounts(self.watch_account())) as states:
+            async for state in states:
+                yield state
+
+    def _send(self, call: Call, command: Json, key: str = "") -> asyncio.Future[Json]:
+        if traceparent := current_traceparent():
+            command["traceparent"] = traceparent
+        return self._line.send(call, command, key or self._line.new_key())
+
+    async def _change(
+        self, made: int, command: Json, key: str, scopes: tuple[Scope, ...] = ()
+    ) -> tuple[Json, str]:
+        """Return the answer to a command that changes an order or a group, and its key."""
+        call = self._line.enter(Kind.CHANGE, made, scopes)
         try:
-            return read(answer.get(part) if part else answer, form)
+            return await self._send(call, command, key), call.key
+        finally:
+            self._line.leave(call)
+
+    async def _cancel(self, call: Call, command: Json, request: tuple[str, str]) -> Cancellation:
+        """Send a cancel. Without a WebSocket, it is that request of HTTP."""
+        loop, line, cancelled = asyncio.get_running_loop(), self._line, 0
+        while True:
+            began = max(loop.time(), call.not_before)
+            try:
+                answer = await self._send(call, command)
+            except NoSocketError as error:
+                _log.warning(_OVER_HTTP, error)
+                return await self._cancel_over_http(call, request)
+            cancelled += _count_of(call, answer)
+            if call.kind is Kind.CANCEL_ONE or began >= line.in_doubt_until:
+                return self._read(answer | {"cancelled": cancelled}, Cancellation, call.key)
+            # An order of a lost connection may still arrive, so this is sent again after it.
+            call.not_before = line.in_doubt_until
+
+    async def _cancel_over_http(self, call: Call, request: tuple[str, str]) -> Cancellation:
+        answer = await self.request(*request)
+        fields = {"cancelled": _count_of(call, answer), "is_ordered": False}
+        return self._read(answer | fields, Cancellation, "")
+
+    async def _write[Form](
+        self, method: str, path: str, body: Json, form: type[Form], key: str
+    ) -> Form:
+        """Send a write over HTTP, and read its answer. Every error has its key."""
+        key = key or str(uuid4())
+        return self._read(await self.request(method, path, body, idempotency_key=key), form, key)
+
+    def _read[Form](self, answer: object, form: type[Form], key: str) -> Form:
+        try:
+            return read(answer, form)
         except ApiError as error:
             self._api.note_unknown(error, key)
             raise
@@ -368,14 +552,49 @@ class WebClient(MarketData):
                 failure = error.code
 
 
+def _optional_group(group: int | None) -> int | None:
+    return None if is_missing(group) else whole("group", group)
+
+
+def _count_of(cancel: Call, answer: Json) -> int:
+    """Return how many orders a cancel has taken from the book."""
+    is_one = cancel.kind is Kind.CANCEL_ONE and not answer.get("waiting")
+    return int(answer.get("cancelled", is_one))
+
+
+def _terms_of(order: Quote) -> Json:
+    return given(
+        {
+            "side": order.side,
+            "price": amount("price", order.price),
+            "shares": amount("shares", order.shares),
+            "replaces": None if is_missing(order.replaces) else str(order.replaces),
+            "group": _optional_group(order.group),
+        }
+    )
+
+
+def _scopes_of(orders: Iterable[Json]) -> tuple[Scope, ...]:
+    """Return the scopes of the cancels that cover any of these orders."""
+    named = ((name, one[name]) for one in orders for name in ("market", "group") if name in one)
+    return (EVERYTHING, *named)
+
+
 def _optional_time(name: str, value: Moment | None) -> int | None:
     value = or_none(value)
     return None if value is None else milliseconds(name, value)
 
 
 class SharedPoolClient(WebClient):
-    """A client on the connections of a server that has many keys. Only that server closes them."""
+    """A client on the connections of a server that has many keys. Only that server closes them.
+
+    It reads and cancels over HTTP, because a WebSocket for each key would outlive its request.
+    """
 
     def __init__(self, api: WebApi) -> None:
         """Use the address, the key and the patience of `api`."""
         self._api = api
+
+    async def _cancel(self, call: Call, command: Json, request: tuple[str, str]) -> Cancellation:
+        del command
+        return await self._cancel_over_http(call, request)

@@ -13,10 +13,11 @@ from typing import Final
 
 import uvloop
 
-from quorumbook import WebClient
+from quorumbook import Quote, WebClient
 
 AT_ONCE: Final = 100
 CALLERS: Final = 32
+QUOTES: Final = 200
 
 
 async def batches(web: WebClient, market: int, orders: int) -> list[object]:
@@ -49,9 +50,19 @@ async def together(web: WebClient, market: int, orders: int) -> list[object]:
     return placed
 
 
+async def quotes(web: WebClient, market: int, orders: int) -> list[object]:
+    """Send many quotes of two orders at once, as a maker of many markets does."""
+    placed, pair = [], [Quote(market, "buy", "yes", price, 20) for price in ("0.2", "0.19")]
+    for _ in range(orders // (2 * QUOTES)):
+        found = await asyncio.gather(*(web.quote(pair) for _ in range(QUOTES)))
+        placed += [one.order_id for some in found for one in some]
+    return placed
+
+
 LOADS: Final[dict[str, Callable[[WebClient, int, int], Awaitable[list[object]]]]] = {
     "WebClient, batches of 100": batches,
     "WebClient, 100 calls of place at once": together,
+    "WebClient, 200 quotes at once": quotes,
     "WebClient, 32 callers of place": callers,
     "WebClient, one call of place after another": lone,
 }

@@ -19,15 +19,15 @@ def client_of(
     return WebClient("http://127.0.0.1", "id:secret", retry_seconds=0)
 
 
-async def failed_order(client: WebClient, key: str = "") -> ApiError:
+async def failed_write(client: WebClient, key: str = "") -> ApiError:
     with pytest.raises(ApiError) as caught:
-        await client.place(1, "buy", "yes", "0.40", 5, idempotency_key=key)
+        await client.merge(1, 5, idempotency_key=key)
     return caught.value
 
 
 @pytest.mark.parametrize("first_answer", ["lost", "not understood"])
 @in_event_loop
-async def test_repeat_of_an_order_that_may_have_run_stays_unknown_until_the_engine_answers(
+async def test_repeat_of_a_write_that_may_have_run_stays_unknown_until_the_engine_answers(
     monkeypatch: pytest.MonkeyPatch, first_answer: str
 ) -> None:
     keys: list[str] = []
@@ -44,10 +44,10 @@ async def test_repeat_of_an_order_that_may_have_run_stays_unknown_until_the_engi
         return httpx2.Response(422, json=rejection | {"log_index": 9})
 
     async with client_of(monkeypatch, site) as client:
-        first = await failed_order(client)
-        repeat = await failed_order(client, first.idempotency_key)
-        another = await failed_order(client)
-        last = await failed_order(client, repeat.idempotency_key)
+        first = await failed_write(client)
+        repeat = await failed_write(client, first.idempotency_key)
+        another = await failed_write(client)
+        last = await failed_write(client, repeat.idempotency_key)
     statuses = [one.status for one in (first, repeat, another, last)]
     assert statuses == ["unknown", "unknown", "refused", "rejected"]
     assert keys[0] == keys[1] == keys[3] != keys[2]

@@ -19,6 +19,14 @@ _WANTED: Final = {
     "markets": ("Status", "EventView", "Score"),
     "prices": ("Book", "BookUpdate", "PastBook", "Trade", "Candles"),
     "orders": ("Placed", "CancelledAll", "OpenOrder", "RecordedOrder", "OwnFill"),
+    "makers": (
+        "OrderGroup",
+        "QueuePosition",
+        "Exchanged",
+        "RewardTerms",
+        "OwnRewards",
+        "MarketReward",
+    ),
     "parlays": ("LegsOnOffer", "Parlay", "ParlayPreview", "ParlayTrade"),
     "account": ("Approval", "Activity", "AccountSnapshot", "AccountUpdate", "Portfolio", "Profit"),
 }
@@ -29,6 +37,7 @@ _AMOUNTS: Final = frozenset(
     max_payout min_price min_stake no no_locked no_max_payout no_price open_interest paid payout
     positions_value price profit remaining reserved rested result returned shares shares_without_bid
     spent stake tick total value volume withdrawing without_bid yes yes_locked yes_max_payout
+    ahead daily earned least_deposit max_spread min_shares pool referral refund
     yes_price agents_profit agents_value parlays_value realized to_win number
     final_value""".split()  # noqa: SIM905 - shorter
 )
@@ -36,6 +45,7 @@ _TEXTS: Final = frozenset(
     """address away before category client_order_id clock currency description event_name
     funding_url hash home id interval kind label last_side liquidity log_name name order_id
     parlay_state period picture play_currency previous price_to_beat reason rpc rules rules_hash
+    day referral_link secret_hashes
     shape sides slug source source_url state status successor text usdc winner withdrawal
     client_package season""".split()  # noqa: SIM905 - shorter
 )
@@ -89,7 +99,8 @@ class _Writer:
         for name, one in schema["properties"].items():
             if name in {"type", "channel"}:  # The class says as much.
                 continue
-            kind, default = self._type(name, one), one.get("default")
+            is_amount = (schema.get("title"), name) == ("RewardDay", "liquidity")
+            kind, default = self._type("amount" if is_amount else name, one), one.get("default")
             if name in schema.get("required", ()):
                 yield f"    {name}: {kind}\n"
             elif kind in {"bool", "int", "str"} and default is not None:
@@ -109,6 +120,8 @@ class _Writer:
             return _ROWS[tuple(place.get("type", "enum") for place in schema["prefixItems"])]
         if schema.get("type") == "array":
             return f"list[{self._type(field, schema['items'])}]"
+        if "additionalProperties" in schema:
+            return f"dict[str, {self._type(field, schema['additionalProperties'])}]"
         return _simple(field, schema)
 
     def _merged(self, choices: list[Schema]) -> Schema:
@@ -158,7 +171,9 @@ def sources() -> dict[Path, str]:
             writer.named(name)
         own = list(writer.classes)[earlier:]
         code = "\n\n".join(writer.classes[one] for one in own)
-        imports = f"{_imports(standard, code)}\n{_imports(homes | values, code)}"
+        imports = "\n".join(
+            filter(None, (_imports(one, code) for one in (standard, homes | values)))
+        )
         about = f'"""What the web API says about {module.replace("account", "an account")}."""'
         files[FOLDER / f"{module}.py"] = f"{_HEAD}{about}\n\n{imports}\n\n{code}"
         homes[f"{_PACKAGE}.{module}"] = own

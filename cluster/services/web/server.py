@@ -31,6 +31,7 @@ from quorumbook.cluster.services.web.settings import WebSettings, origin_of
 from quorumbook.cluster.services.web.stream.connection import headers_of
 from quorumbook.cluster.services.web.stream.handshake import Handshake
 from quorumbook.cluster.services.web.stream.hub import Hub
+from quorumbook.cluster.services.web.stream.ordered_connection import OrderedConnection
 from quorumbook.cluster.services.web.stream.trading_connection import TradingConnection
 from quorumbook.cluster.services.web.tracing import RequestTracer
 from quorumbook.node.watchdog import watching_loop
@@ -156,16 +157,20 @@ def _accept(
     headers = headers_of(request)
     if path != STREAM_PATH:
         return _refused(404, b"streams are at /v1/stream")
-    for name in (part.partition(b"=")[0] for part in query.split(b"&") if part):
-        if name != b"nonce":
+    parameters = query.split(b"&")
+    is_ordered = b"ordered=true" in parameters
+    for name in (part.partition(b"=")[0] for part in parameters if part):
+        if name != b"nonce" and not (name == b"ordered" and is_ordered):
             named = quote_from_bytes(name[:40], "%").encode()
-            return _refused(400, b"unknown parameter '%s'; the stream takes: nonce" % named)
+            taken = b"the stream takes: nonce, ordered=true"
+            return _refused(400, b"unknown parameter '%s'; %s" % (named, taken))
     settings = hub.services.settings
     origin = headers.get(b"origin", b"").decode("latin-1").lower()
     allowed = {*settings.origins, *map(origin_of, settings.cors_origins)}
     if origin and origin not in allowed:  # A browser would send our cookie from any page.
         return _refused(403, b"pages of this origin may not use the streams")
-    return TradingConnection(hub, Handshake(hub.services, headers, request.path, peer))
+    connection = OrderedConnection if is_ordered else TradingConnection
+    return connection(hub, Handshake(hub.services, headers, request.path, peer))
 
 
 def _refused(status: int, text: bytes) -> WSUpgradeResponseWithListener:

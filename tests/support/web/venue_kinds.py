@@ -20,6 +20,7 @@ _REAL: Final = {
     "test_money",
     "test_order_lookups",
     "test_order_states",
+    "test_ordered_commands",
     "test_own_account",
     "test_polymarket_api",
     "test_polymarket_bots",

@@ -10,9 +10,13 @@ from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.services.web.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.cluster.services.web.http.problems import code_name, explain, refused
+from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 
 _READ_SECONDS: Final = 3.0
+_RESERVE: Final = 0.2
+"""Of an owner's burst."""
 _TIERS: Final = {
     b"Elite": 600,
     b"Diamond": 525,
@@ -33,6 +37,8 @@ class OwnerRates:
         """Know of no limit yet."""
         self._queries, self._shares = queries, shares
         self._of_exchange = Rate(math.inf, math.inf)
+        self.amend_cost = self.cancel_cost = 0.0
+        """What each counts as, in new orders. The commands of groups cost as amendments do."""
 
     async def run(self) -> None:
         """Read both every few seconds. Without an answer, the last ones stay."""
@@ -47,6 +53,10 @@ class OwnerRates:
         refill, cost = status.limits[Limit.RATE_REFILL], status.limits[Limit.RATE_COST_PLACE]
         tokens = Rate(refill, status.limits[Limit.RATE_BURST])
         self._of_exchange = tokens.times(1 / cost) if refill and cost else Rate(math.inf, math.inf)
+        self.amend_cost, self.cancel_cost = (
+            status.limits[name] / cost if cost else 0.0
+            for name in (Limit.RATE_COST_AMEND, Limit.RATE_COST_CANCEL)
+        )
         self._shares.set_factors(await self._queries.rate_factors(linearizable=False))
 
     def orders_of(self, share: Share) -> Rate:
@@ -54,16 +64,40 @@ class OwnerRates:
         theirs, ours = self._of_exchange.times(share.factor), share.rate_of(Quota.WRITES)
         return Rate(min(theirs.a_second, ours.a_second), min(theirs.burst, ours.burst))
 
+    def pace(self, share: Share, orders: float) -> None:
+        """Count ordered commands. Raises Problem if the exchange's limit might reject them.
+
+        A reserve stays unused, because the nodes count each command a little later.
+        """
+        bucket = self._bucket_of(share)
+        if bucket.rate == share.rate_of(Quota.WRITES):
+            return  # That quota is the stricter one.
+        needed = min(orders + bucket.rate.burst * _RESERVE, bucket.rate.burst)
+        if wait_seconds := bucket.take(needed, self._shares.clock()):
+            code, wait_ms = Code.RATE_EXCEEDED, math.ceil(wait_seconds * 1_000)
+            raise refused(code_name(code), explain(code), http_status=429, wait_ms=wait_ms)
+        bucket.give_back(needed - orders)
+
+    def count(self, share: Share, orders: float) -> TokenBucket:
+        """Count commands that are sent anyway, and return what is left."""
+        bucket = self._bucket_of(share)
+        bucket.borrow(orders, self._shares.clock(), debt_seconds=0)
+        return bucket
+
+    def _bucket_of(self, share: Share) -> TokenBucket:
+        rate = self.orders_of(share)
+        if share.orders is None or share.orders.rate != rate:
+            share.orders = TokenBucket(rate, self._shares.clock())
+        return share.orders
+
     def polymarket_headers(self, share: Share, orders: int) -> list[tuple[bytes, bytes]]:
         """Count new orders, and return the `Poly-RateLimit` headers of their answer.
 
         What remains is an estimate from these orders alone. Asking the nodes would delay each one.
         """
-        rate, now = self.orders_of(share), self._shares.clock()
-        if share.orders is None or share.orders.rate != rate:
-            share.orders = TokenBucket(rate, now)
-        share.orders.borrow(orders, now, debt_seconds=0)
-        left, lasting = share.orders.left, min(rate.a_second, rate.burst / _TIER_BURST_SECONDS)
+        bucket = self.count(share, orders)
+        rate = bucket.rate
+        left, lasting = bucket.left, min(rate.a_second, rate.burst / _TIER_BURST_SECONDS)
         tier = next((name for name, needed in _TIERS.items() if needed <= lasting), b"Standard")
         reset = time.time() + max(0, 1 - left) / rate.a_second
         return [

@@ -267,8 +267,8 @@ class Logins:
         message = sent_at + method.encode() + target + body
         key = headers.get(b"idempotency-key")
         # No header can contain a line break, so nobody can move the key into another part.
-        covers_key = key is not None and self._has_signed(name, key + b"\n" + message, signature)
-        if not (covers_key or self._has_signed(name, message, signature)):
+        covers_key = key is not None and self.has_signed(name, key + b"\n" + message, signature)
+        if not (covers_key or self.has_signed(name, message, signature)):
             raise Problem(
                 401,
                 "signature_invalid",
@@ -283,7 +283,8 @@ class Logins:
             )
         return name
 
-    def _has_signed(self, name: str, message: bytes, signature: bytes) -> bool:
+    def has_signed(self, name: str, message: bytes, signature: bytes) -> bool:
+        """Return whether a signature, in hexadecimal digits, is that of an API key's secret."""
         signer = self._signer(name[:_KEY_NAME_MAX]).copy()
         signer.update(message)
         return hmac.compare_digest(hexlify(signer.finalize()), signature.lower())

@@ -68,7 +68,11 @@ async def delete_order_group(call: Call) -> Done:
 
 @operations.post("/v1/order-groups/{group:int}/reset", shares_answer=True)
 async def reset_order_group(call: Call) -> Done:
-    """Let an order group fill up to its limit again. Cancelled orders do not come back."""
+    """Let an order group fill up to its limit again. Cancelled orders do not come back.
+
+    Under an approval, you can reset only a group that it has made, and only until anybody else
+    triggers or lowers that group.
+    """
     return await _send(
         call, "reset", lambda groups, number: groups.reset(number, account=call.account)
     )

@@ -38,6 +38,7 @@ from quorumbook.cluster.services.web.trading.heartbeat_orders import under_heart
 from quorumbook.cluster.services.web.trading.joined_orders import JoinedOrder, place_joined
 from quorumbook.cluster.services.web.trading.placing import (
     TERMS,
+    execute,
     place_order,
     placed,
 )
@@ -45,6 +46,7 @@ from quorumbook.cluster.services.web.venue.estimate import estimate, rejected_es
 from quorumbook.cluster.services.web.views.meaning import rejection_of
 from quorumbook.cluster.services.web.views.order_views import (
     BATCH_MAX,
+    Cancelled,
     CancelledAll,
     Done,
     Number,
@@ -62,6 +64,7 @@ from quorumbook.cluster.services.web.views.order_views import (
     with_uuid,
 )
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.commands import EVEN_IF_WAITING
 
 operations: Final = Operations("Orders", takes_budget_keys=True)
 
@@ -77,6 +80,12 @@ class CancelQuery(msgspec.Struct, frozen=True):
 
     market: Number | None = None
     event: Number | None = None
+
+
+class OneCancelQuery(msgspec.Struct, frozen=True):
+    """With `even_if_waiting`, an order in a taker delay still trades, but does not rest."""
+
+    even_if_waiting: bool = False
 
 
 class Batch(msgspec.Struct, forbid_unknown_fields=True):
@@ -218,16 +227,17 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
 
 
 @operations.delete("/v1/orders/{order_id:int}", kind=Kind.CANCEL)
-async def cancel_order(call: Call) -> Done:
+async def cancel_order(call: Call, query: OneCancelQuery) -> Cancelled:
     """Cancel an order."""
-    order_id = call.path["order_id"]
+    account, order_id = call.account, call.path["order_id"]
+    name = EVEN_IF_WAITING if query.even_if_waiting else 0
     reply = await act(
         call,
-        lambda orders: orders.cancel(0, order_id=order_id, account=call.account),
+        lambda orders: execute(orders, lambda frames: frames.cancel(account, 0, order_id, name)),
         "cancel",
         is_cancel=True,
     )
-    return Done(reply.log_index)
+    return Cancelled(reply.log_index, waiting=1 if reply.is_waiting else msgspec.UNSET)
 
 
 @operations.delete("/v1/orders/by-client-id/{client_order_id}", kind=Kind.CANCEL)

@@ -1,9 +1,8 @@
 """What a market maker needs besides orders: atomic quotes, heartbeats and its rate limits."""
 
-from typing import Annotated, Final
+from typing import Final
 
 import msgspec
-from msgspec import Meta
 
 from quorumbook.cluster.services.web.heartbeats import PROMISED_MS
 from quorumbook.cluster.services.web.routes.orders import default_client_order_id, use_first_key
@@ -20,56 +19,9 @@ from quorumbook.cluster.services.web.trading.heartbeat_orders import (
     under_heartbeats,
 )
 from quorumbook.cluster.services.web.trading.quotes import place_quote
-from quorumbook.cluster.services.web.views.amounts import Amount, Price
-from quorumbook.cluster.services.web.views.order_views import (
-    ClientOrderId,
-    Force,
-    Number,
-    OrderRequest,
-    Outcome,
-    Placed,
-    Side,
-    Time,
-    read_client_id,
-    with_uuid,
-)
-from quorumbook.node.domain.commands import QUOTE_LEGS
+from quorumbook.cluster.services.web.views.quote_views import Quoted, QuoteRequest
 
 operations: Final = Operations("Orders", takes_budget_keys=True)
-
-
-class QuoteOrder(msgspec.Struct, forbid_unknown_fields=True):
-    """One post-only order of a quote.
-
-    `replaces` is the `client_order_id` of an open order that is cancelled in the same step. The new
-    order keeps that one's group and expiry, unless the request gives others.
-    """
-
-    market: Number
-    side: Side
-    outcome: Outcome
-    price: Price
-    shares: Amount
-    client_order_id: ClientOrderId | None = None
-    replaces: ClientOrderId | None = None
-    group: Number | None = None
-
-
-class QuoteRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Orders that are placed together. `expires_at` or `heartbeat` applies to all of them."""
-
-    orders: Annotated[list[QuoteOrder], Meta(min_length=1, max_length=QUOTE_LEGS)]
-    expires_at: Time | None = None
-    heartbeat: bool = False
-
-
-class Quoted(msgspec.Struct, frozen=True):
-    """A quote whose orders are all in the book. They are listed in the order of the request."""
-
-    log_index: int
-    orders: list[Placed]
-    repeated: bool
-    status: str = "accepted"
 
 
 class HeartbeatTaken(msgspec.Struct, frozen=True):
@@ -117,24 +69,13 @@ async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
     `unknown_order` means that an order to replace is no longer open.
     """
     call.use(Quota.WRITES, len(body.orders) - 1)
-    asked = [
-        OrderRequest(
-            *(one.market, one.side, one.outcome, one.price, one.shares),
-            time_in_force=Force.POST_ONLY,
-            expires_at=body.expires_at,
-            client_order_id=one.client_order_id,
-            group=one.group,
-        )
-        for one in body.orders
-    ]
+    asked = body.requests()
     await use_first_key(call, asked)
     orders = [one.read(default_client_order_id(call, place)) for place, one in enumerate(asked)]
     if body.heartbeat:
         orders = [under_heartbeats(call, one) for one in orders]
-    replaced = [read_client_id(one.replaces) if one.replaces else 0 for one in body.orders]
-    placed = await place_quote(call, orders, replaced, [bool(one.client_order_id) for one in asked])
-    shown = [with_uuid(one, own.client_order_id) for one, own in zip(placed, asked, strict=True)]
-    return Quoted(placed[0].log_index, shown, placed[0].repeated)
+    are_own_ids = [bool(one.client_order_id) for one in asked]
+    return body.answer(await place_quote(call, orders, body.replaced(), are_own_ids))
 
 
 @operations.post("/v1/heartbeats", weight=Weight.CANCEL)

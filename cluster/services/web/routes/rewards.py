@@ -1,6 +1,7 @@
 """Operations of liquidity rewards and referrals."""
 
 import time
+from datetime import date
 from typing import Annotated, Final
 
 import msgspec
@@ -11,7 +12,8 @@ from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.runtime.catalogue import reward_earnings, reward_terms
 from quorumbook.cluster.runtime.catalogue.reward_earnings import Kind
 from quorumbook.cluster.runtime.catalogue.reward_terms import ReferralTerms, day_of, day_text
-from quorumbook.cluster.services.web.http.problems import Problem
+from quorumbook.cluster.services.web.http.lists import Page
+from quorumbook.cluster.services.web.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.rewards import read_code, referral_code
 from quorumbook.cluster.services.web.routes.money import owner_of
 from quorumbook.cluster.services.web.serving.operations import (
@@ -25,6 +27,7 @@ from quorumbook.cluster.services.web.views.amounts import money_text, price_text
 
 operations: Final = Operations("Rewards")
 _DAYS: Final = 31
+_FIRST_DAY: Final = date(1970, 1, 1)
 _KINDS: Final[tuple[Kind, ...]] = ("liquidity", "referral", "refund")
 
 
@@ -82,6 +85,20 @@ class OwnRewards(msgspec.Struct, frozen=True):
     is_referred: bool = False
 
 
+class DayQuery(msgspec.Struct, frozen=True):
+    """A day in UTC, such as 2027-01-31. Without one it is today."""
+
+    day: date | None = None
+
+
+class MarketReward(msgspec.Struct, frozen=True):
+    """What the wallet's orders in one market have earned in a day, and that day's whole `pool`."""
+
+    market: int
+    amount: str
+    pool: str
+
+
 class Referrer(msgspec.Struct, forbid_unknown_fields=True):
     """A referral link, or the code in it."""
 
@@ -134,6 +151,27 @@ async def get_own_rewards(call: Call) -> OwnRewards:
         return OwnRewards(earned, paid, views, link, friends, is_referred)
 
     return await services.store.read(read)
+
+
+@operations.get("/v1/rewards/me/markets", Access.READ)
+async def list_own_market_rewards(call: Call, query: DayQuery) -> Page[MarketReward]:
+    """List the wallet's liquidity rewards of one day, by market."""
+    if call.services.rewards.terms.settings is None:
+        return Page([])
+    day_ns = day_of(time.time_ns()) if query.day is None else (query.day - _FIRST_DAY).days * DAY_NS
+    if not 0 <= day_ns <= time.time_ns():
+        raise invalid("day", "give a day from 1970 until today")
+    address = await owner_of(call)
+    found = await call.services.store.read(
+        lambda transaction: reward_earnings.earnings_of(transaction, address, day_ns)
+    )
+    return Page(
+        [
+            MarketReward(one.market, money_text(one.amount), money_text(one.pool))
+            for one in found
+            if one.kind == "liquidity"
+        ]
+    )
 
 
 @operations.put("/v1/rewards/referrer")

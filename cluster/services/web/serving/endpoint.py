@@ -286,16 +286,19 @@ class Endpoint:
         return status, content
 
     async def _call(self, call: Call, arguments: Mapping[str, Any]) -> bytes:
+        answer = await self.start(call, partial(self.operation.handler, call, **arguments))
+        if not self._is_write:
+            await end_long_step()  # A long answer is encoded in a step of its own.
+        return answer if type(answer) is bytes else _encode(answer)
+
+    async def start[Result](self, call: Call, work: Callable[[], Awaitable[Result]]) -> Result:
+        """Do a request's work in its turn, and in its trace. Raises Problem, ClientError."""
         if call.unsent is not None:
             await self._order_turn(call.unsent)
         if call.span is not None and (parent := self._parent_of_commands(call, call.span)):
             with trace_context(parent):
-                answer = await self.operation.handler(call, **arguments)
-        else:
-            answer = await self.operation.handler(call, **arguments)
-        if not self._is_write:
-            await end_long_step()  # A long answer is encoded in a step of its own.
-        return answer if type(answer) is bytes else _encode(answer)
+                return await work()
+        return await work()
 
     async def _order_turn(self, unsent: Unsent) -> None:
         """Return when a new order may start. Raises Problem.

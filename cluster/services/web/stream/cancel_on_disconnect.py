@@ -15,11 +15,11 @@ import structlog
 from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.commands.batch import run_all
 from quorumbook.cluster.services.web.http.problems import UNKNOWN, Problem
-from quorumbook.cluster.services.web.routes.quoting import Quoted
 from quorumbook.cluster.services.web.serving.operations import Call
 from quorumbook.cluster.services.web.trading.acting import act, cancel_many
 from quorumbook.cluster.services.web.venue.turns import Turn
 from quorumbook.cluster.services.web.views.order_views import Force, OrderRequest, Placed
+from quorumbook.cluster.services.web.views.quote_views import Quoted
 from quorumbook.node.domain.codes import Code
 
 PINGS: Final = 4

@@ -1,6 +1,8 @@
 """The messages with which a client trades on `/v1/stream`. Each stands for an operation of REST."""
 
 from collections.abc import Mapping
+from functools import reduce
+from operator import or_
 from typing import Annotated, Any, Final, NamedTuple
 
 import msgspec
@@ -9,7 +11,7 @@ from msgspec import Meta
 from quorumbook.cluster.services.web.http.field_errors import invalid_field
 from quorumbook.cluster.services.web.http.json_input import JsonDecoder
 from quorumbook.cluster.services.web.http.problems import Problem, invalid
-from quorumbook.cluster.services.web.routes import orders, quoting
+from quorumbook.cluster.services.web.routes import order_groups, orders, quoting
 from quorumbook.cluster.services.web.views.amounts import Amount, Price
 from quorumbook.cluster.services.web.views.order_views import (
     ClientOrderId,
@@ -20,6 +22,7 @@ from quorumbook.cluster.services.web.views.order_views import (
     read_client_id,
     read_id,
 )
+from quorumbook.cluster.services.web.views.quote_views import QuoteRequest
 
 RequestId = (
     Annotated[int, Meta(ge=0, le=(1 << 63) - 1)] | Annotated[str, Meta(min_length=1, max_length=64)]
@@ -63,7 +66,7 @@ class StreamPlace(Command, tag="place"):
 class StreamQuote(Command, tag="quote"):
     """Place or replace several post-only orders in one step, as `POST /v1/quotes` does."""
 
-    quote: quoting.QuoteRequest
+    quote: QuoteRequest
 
     def as_rest(self) -> RestCall:
         """Return the same request in REST."""
@@ -88,14 +91,18 @@ class StreamCancel(Command, tag="cancel"):
 
     order_id: OrderId | None = None
     client_order_id: ClientOrderId | None = None
+    even_if_waiting: bool = False
 
     def as_rest(self) -> RestCall:
         """Return the same request in REST. Raises Problem."""
         if self.order_id and not self.client_order_id:
-            return orders.cancel_order, {"order_id": read_id(self.order_id, "order_id")}, _NONE
+            path = {"order_id": read_id(self.order_id, "order_id")}
+            return orders.cancel_order, path, {"query": orders.OneCancelQuery(self.even_if_waiting)}
+        if self.even_if_waiting:
+            raise invalid("even_if_waiting", "this needs the order_id")
         if self.client_order_id and not self.order_id:
-            path = {"client_order_id": str(read_client_id(self.client_order_id))}
-            return orders.cancel_order_by_client_id, path, _NONE
+            name = {"client_order_id": str(read_client_id(self.client_order_id))}
+            return orders.cancel_order_by_client_id, name, _NONE
         raise invalid("order_id", "give either order_id or client_order_id")
 
 
@@ -108,6 +115,48 @@ class StreamCancelAll(Command, tag="cancel_all"):
     def as_rest(self) -> RestCall:
         """Return the same request in REST."""
         return orders.cancel_orders, _NONE, {"query": orders.CancelQuery(self.market, self.event)}
+
+
+class StreamLimitGroup(Command, tag="limit_group"):
+    """Create an order group or change its limit, as `PUT /v1/order-groups/{group}` does."""
+
+    group: Number
+    shares: Amount
+
+    def as_rest(self) -> RestCall:
+        """Return the same request in REST."""
+        body = order_groups.GroupLimit(self.shares)
+        return order_groups.set_order_group, {"group": self.group}, {"body": body}
+
+
+class StreamResetGroup(Command, tag="reset_group"):
+    """Reset an order group, as `POST /v1/order-groups/{group}/reset` does."""
+
+    group: Number
+
+    def as_rest(self) -> RestCall:
+        """Return the same request in REST."""
+        return order_groups.reset_order_group, {"group": self.group}, _NONE
+
+
+class StreamTriggerGroup(Command, tag="trigger_group"):
+    """Trigger an order group, as `POST /v1/order-groups/{group}/trigger` does."""
+
+    group: Number
+
+    def as_rest(self) -> RestCall:
+        """Return the same request in REST."""
+        return order_groups.trigger_order_group, {"group": self.group}, _NONE
+
+
+class StreamDeleteGroup(Command, tag="delete_group"):
+    """Delete an order group, as `DELETE /v1/order-groups/{group}` does."""
+
+    group: Number
+
+    def as_rest(self) -> RestCall:
+        """Return the same request in REST."""
+        return order_groups.delete_order_group, {"group": self.group}, _NONE
 
 
 class StreamCancelOnDisconnect(Command, tag="cancel_on_disconnect"):
@@ -142,17 +191,11 @@ class _Envelope(msgspec.Struct):
 COMMANDS: Final = (
     *(StreamPlace, StreamQuote, StreamAmend, StreamCancel),
     *(StreamCancelAll, StreamCancelOnDisconnect),
+    *(StreamLimitGroup, StreamResetGroup, StreamTriggerGroup, StreamDeleteGroup),
 )
 OPS: Final[dict[type[Command], str]] = {one: str(one.__struct_config__.tag) for one in COMMANDS}
-_AnyCommand = (
-    StreamPlace
-    | StreamQuote
-    | StreamAmend
-    | StreamCancel
-    | StreamCancelAll
-    | StreamCancelOnDisconnect
-)
-_decode_command: Final = JsonDecoder[Command](_AnyCommand).decode  # type: ignore[arg-type] # a union
+AnyCommand: Final[Any] = reduce(or_, COMMANDS)
+_decode_command: Final = JsonDecoder[Command](AnyCommand).decode
 _decode_envelope: Final = JsonDecoder(_Envelope).decode
 
 

@@ -1,14 +1,15 @@
 """Orders over a WebSocket. Each command runs through the endpoint of its operation in REST."""
 
 import asyncio
+from collections.abc import Coroutine, Mapping
 from contextlib import suppress
 from http import HTTPStatus
-from typing import Final
+from typing import Any, Final
 
 from quorumbook.cluster.services.web.fairness.metering import FRAME_SECONDS, Meter
 from quorumbook.cluster.services.web.fairness.shares import Share
 from quorumbook.cluster.services.web.http.problems import Problem, refused
-from quorumbook.cluster.services.web.routes import orders, quoting
+from quorumbook.cluster.services.web.routes import order_groups, orders, quoting
 from quorumbook.cluster.services.web.services import Services
 from quorumbook.cluster.services.web.serving.endpoint import Endpoint, read_idempotency_key
 from quorumbook.cluster.services.web.serving.operations import Call
@@ -19,16 +20,21 @@ from quorumbook.cluster.services.web.stream.order_messages import (
     OPS,
     Command,
     RequestId,
-    StreamAmend,
+    StreamCancel,
+    StreamCancelAll,
     StreamCancelOnDisconnect,
     StreamPlace,
     StreamQuote,
+    StreamTriggerGroup,
     Unreadable,
 )
+from quorumbook.cluster.services.web.tracing import RequestSpan
+from quorumbook.cluster.services.web.venue.ordered_turns import Lifetimes
 from quorumbook.cluster.services.web.venue.turns import Turn, Turns
 
 IN_FLIGHT_MAX: Final = 500
 """Commands of one connection without an answer. Cancels are taken up to twice as many."""
+CANCELS: Final = (StreamCancel, StreamCancelAll, StreamTriggerGroup, StreamCancelOnDisconnect)
 _PATH: Final = "/v1/stream:"
 _PATHS: Final = {kind: _PATH + op for kind, op in OPS.items()}
 """For the metrics."""
@@ -43,8 +49,10 @@ class Trading:
         self.services: Final = services
         self.endpoints: Final[dict[object, Endpoint]] = {
             one.handler: Endpoint(one, services)
-            for one in (*orders.operations.all, *quoting.operations.all)
+            for routes in (orders, quoting, order_groups)
+            for one in routes.operations.all
         }
+        self.lifetimes: Final = Lifetimes(services.exchange.client.session)
         self.tasks: Final[dict[Turn, asyncio.Task[None]]] = {}
         """Of commands, and of cancels after a disconnect. They outlive their connection."""
         self.is_stopping = False
@@ -68,26 +76,19 @@ class Trader:
         self._loop = asyncio.get_running_loop()
         self._turns: Turns = Turns()
         self._running: set[Turn] = set()
+        self._in_flight = 0
         self._on_disconnect: CancelOnDisconnect | None = None
         self._is_gone = False
 
     def take(self, command: Command | Unreadable, share: Share) -> None:
         """Start a command, or refuse it. `share` is that of the connection's client."""
         if isinstance(command, Unreadable):
-            share.processor.charge(FRAME_SECONDS)
-            self._refuse(command.id, _PATH + command.op, command.problem)
-            return
-        if len(self._running) >= IN_FLIGHT_MAX or self._trading.is_stopping:
-            problem = self._overload(command)
-            if problem is not None:
-                self._refuse(command.id, _PATHS[type(command)], problem)
-                return
-        turn = Turn(self._turns)
-        self._running.add(turn)
-        meter = Meter(share)
-        work = meter.run(self._run(command, turn, meter))
-        # Without a name, the task would format one.
-        self._trading.tasks[turn] = asyncio.Task(work, loop=self._loop, name="command")
+            self._refuse_unreadable(command, share)
+        elif (problem := self._overload(command)) is not None:
+            self._refuse(command, problem)
+        else:
+            turn, meter = Turn(self._turns), Meter(share)
+            self._start(turn, meter, self._run(command, turn, meter))
 
     def note_disconnect(self) -> None:
         """Cancel the connection's orders if that was asked for. Commands that have come go on."""
@@ -97,64 +98,97 @@ class Trader:
             self._trading.tasks[turn] = self._loop.create_task(self._clean_up(turn))
 
     def _overload(self, command: Command) -> Problem | None:
-        is_cancel = not isinstance(command, StreamPlace | StreamQuote | StreamAmend)
-        if is_cancel and len(self._running) < 2 * IN_FLIGHT_MAX:
-            return None
-        if self._trading.is_stopping:
+        is_cancel = isinstance(command, CANCELS)
+        if self._trading.is_stopping and not is_cancel:
             return refused("server_stopping", "this server process stops: connect again")
+        if self._in_flight < IN_FLIGHT_MAX * (2 if is_cancel else 1):
+            return None
         message = f"wait for answers: a connection has up to {IN_FLIGHT_MAX} commands in flight"
         return refused("too_many_in_flight", message, http_status=429)
 
+    def _start(
+        self, turn: Turn, meter: Meter, work: Coroutine[Any, Any, None], commands: int = 1
+    ) -> None:
+        self._running.add(turn)
+        self._in_flight += commands
+        # Without a name, the task would format one.
+        self._trading.tasks[turn] = asyncio.Task(meter.run(work), loop=self._loop, name="command")
+
+    def _end(self, turn: Turn, meter: Meter, call: Call | None, commands: int = 1) -> None:
+        meter.is_open = False
+        if call is not None and call.unsent is not None:
+            self._services.unsent_orders.remove(call.unsent)
+        turn.leave()
+        self._running.remove(turn)
+        self._in_flight -= commands
+        del self._trading.tasks[turn]
+
+    async def _admit(
+        self, command: Command, turn: Turn, meter: Meter, span: RequestSpan
+    ) -> tuple[Endpoint, Call, Mapping[str, Any]]:
+        """Return a command as a request of REST. Raises Problem, ClientError."""
+        services, handshake = self._services, self._handshake
+        caller = handshake.known_trader() or await handshake.trader()
+        services.charge_to(caller, meter)
+        handler, parameters, arguments = command.as_rest()
+        endpoint, headers = self._trading.endpoints[handler], command.headers(handshake.headers)
+        span.method, span.route = endpoint.operation.method, endpoint.operation.path
+        span.account = caller.account
+        endpoint.admit(caller, headers, meter.share)
+        given = command.idempotency_key
+        key = "" if given is None else read_idempotency_key(given.encode())
+        peer, hop = handshake.peer, handshake.hop
+        call = Call(services, caller, parameters, key, peer, headers, [], "", hop, turn)
+        call.unsent = endpoint.note_arrival(caller, self)
+        call.socket, call.span, meter.weight = self, span, endpoint.operation.weight
+        return endpoint, call, arguments
+
     async def _run(self, command: Command, turn: Turn, meter: Meter) -> None:
-        services, handshake, path = self._services, self._handshake, _PATHS[type(command)]
-        endpoint, unsent = self._trading.endpoints[orders.create_order], None
+        endpoint, call = self._trading.endpoints[orders.create_order], None
         span, status = endpoint.begin_span(meter), 200
         try:
-            caller = handshake.known_trader() or await handshake.trader()
-            services.charge_to(caller, meter)
-            handler, parameters, arguments = command.as_rest()
-            endpoint, headers = self._trading.endpoints[handler], command.headers(handshake.headers)
-            span.method, span.route = endpoint.operation.method, endpoint.operation.path
-            span.account = caller.account
-            endpoint.admit(caller, headers, meter.share)
-            given = command.idempotency_key
-            key = "" if given is None else read_idempotency_key(given.encode())
-            peer, hop = handshake.peer, handshake.hop
-            call = Call(services, caller, parameters, key, peer, headers, [], "", hop, turn)
-            call.unsent = unsent = endpoint.note_arrival(caller, self)
-            call.socket, call.span, meter.weight = self, span, endpoint.operation.weight
-            if type(command) is StreamCancelOnDisconnect:
-                content = await self._set_timeout(call, turn, command.timeout_ms)
-            else:
-                content = await endpoint.run(call, arguments)
-                if not turn.sent:  # A retry. An earlier `cancel_on_disconnect` must cover it too.
-                    with suppress(Problem):
-                        await turn.wait()
+            endpoint, call, arguments = await self._admit(command, turn, meter, span)
+            content = await self._execute(command, endpoint, call, arguments)
         except Exception as error:  # noqa: BLE001 - every command gets an answer
-            problem = endpoint.problem_for(error)
+            problem = self._problem_of(error, endpoint, meter, span)
             status = problem.http_status
-            span.note_problem(problem.code, status)
-            if problem.http_status == HTTPStatus.UNAUTHORIZED:
-                meter.processor.charge(FRAME_SECONDS)
-            if self._on_disconnect is not None:
-                self._on_disconnect.note_failure(turn, problem)
-            self._refuse(command.id, path, problem)
+            self._note_failure(turn, problem)
+            self._refuse(command, problem)
         else:
             if self._on_disconnect is not None and isinstance(command, StreamPlace):
                 self._on_disconnect.note_placed(turn, command.order, content)
             elif self._on_disconnect is not None and isinstance(command, StreamQuote):
                 self._on_disconnect.note_quoted(turn, content)
-            services.counters.count("WS", path, 200)
-            self._peer.send_soon(_ANSWER % (encode(command.id), content))
+            self._answer(command, content)
         finally:
-            meter.is_open = False
-            if unsent is not None:
-                services.unsent_orders.remove(unsent)
-            if not turn.sent:
-                turn.leave()
-            self._running.remove(turn)
-            del self._trading.tasks[turn]
-        services.tracer.end(span, meter, status)
+            self._end(turn, meter, call)
+        self._services.tracer.end(span, meter, status)
+
+    async def _execute(
+        self, command: Command, endpoint: Endpoint, call: Call, arguments: Mapping[str, Any]
+    ) -> bytes:
+        assert call.turn is not None
+        if type(command) is StreamCancelOnDisconnect:
+            return await self._set_timeout(call, call.turn, command.timeout_ms)
+        content = await endpoint.run(call, arguments)
+        if not call.turn.sent:  # A retry. An earlier `cancel_on_disconnect` must cover it too.
+            with suppress(Problem):
+                await call.turn.wait()
+        return content
+
+    @staticmethod
+    def _problem_of(
+        error: Exception, endpoint: Endpoint, meter: Meter, span: RequestSpan
+    ) -> Problem:
+        problem = endpoint.problem_for(error)
+        span.note_problem(problem.code, problem.http_status)
+        if problem.http_status == HTTPStatus.UNAUTHORIZED:
+            meter.processor.charge(FRAME_SECONDS)
+        return problem
+
+    def _note_failure(self, turn: Turn, problem: Problem) -> None:
+        if self._on_disconnect is not None:
+            self._on_disconnect.note_failure(turn, problem)
 
     async def _set_timeout(self, call: Call, turn: Turn, timeout_ms: int) -> bytes:
         await turn.wait()
@@ -181,6 +215,18 @@ class Trader:
         finally:
             del tasks[turn]
 
-    def _refuse(self, name: RequestId | None, path: str, problem: Problem) -> None:
+    def _answer(self, command: Command, content: bytes) -> None:
+        self._services.counters.count("WS", _PATHS[type(command)], 200)
+        self._send(command.id, content)
+
+    def _refuse(self, command: Command | Unreadable, problem: Problem) -> None:
+        path = _PATH + command.op if isinstance(command, Unreadable) else _PATHS[type(command)]
         self._services.counters.requests[path, problem.http_status] += 1
-        self._peer.send_soon(_ANSWER % (encode(name), encode(problem.answer())))
+        self._send(command.id, encode(problem.answer()))
+
+    def _refuse_unreadable(self, command: Unreadable, share: Share) -> None:
+        share.processor.charge(FRAME_SECONDS)
+        self._refuse(command, command.problem)
+
+    def _send(self, name: RequestId | None, content: bytes) -> None:
+        self._peer.send_soon(_ANSWER % (encode(name), content))

@@ -27,7 +27,7 @@ class TradingConnection(StreamConnection):
         """Send a message with the others of this step of the loop, in one system call."""
         if not self._answers:
             asyncio.get_running_loop().call_soon(self._flush)
-        self._answers.append(text_frame(message))
+        self._answers.append(message)
 
     def ping(self) -> None:
         """Ask for a sign of life."""
@@ -63,4 +63,7 @@ class TradingConnection(StreamConnection):
     def _flush(self) -> None:
         answers, self._answers = self._answers, []
         if answers:
-            self.write(b"".join(answers))
+            self.write(self._frames_of(answers))
+
+    def _frames_of(self, messages: list[bytes]) -> bytes:
+        return b"".join(map(text_frame, messages))

@@ -92,13 +92,14 @@ async def act[Result](
         if call.unsent is not None:
             services.unsent_orders.note_sending(call.unsent)
         if turn is not None:
-            turn.sent = action
-            turn.leave()  # The command is written before this task waits again.
+            orders = turn.begin_sending(action, orders)
         try:
             return await command(orders)
         except SessionOverError:  # Nothing was sent.
             return await exchange.trade(lambda: command(orders))
     except RejectedError as error:
+        if turn is not None:
+            turn.check_rejection()
         note_rejection(call, action, error.code)
         if error.code is Code.UNKNOWN_ORDER:
             note_missed_cancels(call)
@@ -122,13 +123,11 @@ async def act_many(
     call: Call,
     commands: Callable[[OrderEntry], Awaitable[list[Reply | ClientError]]],
     actions: Sequence[Order | str],
-    *,
-    may_be_delayed: bool,
 ) -> list[Reply | ClientError]:
     """Do the same for orders that are sent together, and return the result of each."""
     if not actions:
         return []
-    replies = await act(call, commands, "", len(actions), may_be_delayed=may_be_delayed)
+    replies = await act(call, commands, "", len(actions), may_be_delayed=True)
     for action, reply in zip(actions, replies, strict=True):
         if isinstance(reply, RejectedError):
             note_rejection(call, action, reply.code)

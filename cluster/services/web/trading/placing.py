@@ -8,19 +8,20 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.client import ClientError, NewOrder, RejectedError, Reply
 from quorumbook.client.event_types.private_events import OrderFilled
+from quorumbook.cluster.services.web.fairness.command_queue import WAIT_SECONDS
 from quorumbook.cluster.services.web.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.http.problems import (
     REJECTED,
-    UNKNOWN,
     Problem,
     ProblemAnswer,
+    invalid,
     problem_of,
 )
 from quorumbook.cluster.services.web.retries import EarlierOrders
@@ -28,18 +29,18 @@ from quorumbook.cluster.services.web.tracing import NotedOrder
 from quorumbook.cluster.services.web.trading.acting import act, act_many, note_failure, refusal_of
 from quorumbook.cluster.services.web.trading.edited_texts import read_texts, refusal_after_edit
 from quorumbook.cluster.services.web.venue.account_feed import FILLS_SECONDS
-from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError, delay_end
+from quorumbook.cluster.services.web.venue.delay_ends import delay_end
 from quorumbook.cluster.services.web.views.delay_results import after_delay
 from quorumbook.cluster.services.web.views.meaning import Order, OrderTerms
 from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
 from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
+    from quorumbook.client.commands.command_sender import Write
     from quorumbook.client.commands.order_entry import OrderEntry
     from quorumbook.cluster.services.web.serving.operations import Call
     from quorumbook.cluster.services.web.venue.account_feed import AccountFeed
 
-Outcome = Placed | Problem | ClientError | StillWaitingError
 TERMS: Final = (
     *("market", "intent", "price", "lots", "time_in_force", "client_order_id", "expiry_ns"),
     *("self_trade", "spend", "flags", "group"),
@@ -62,7 +63,7 @@ async def place_order(
     With `last_edit`, the order is rejected if its market's texts were edited after that time.
     With `answer_by`, a taker delay that lasts beyond that monotonic time raises StillWaitingError.
     """
-    account, noted = call.account, _noted(call, order)
+    account, noted = call.account, note_order(call, order)
     if last_edit is not None and not (call.unsent and call.unsent.refusal):
         await read_texts(call.services, [order.market])
     earlier = await call.services.retries.earlier_orders(account, may_repeat=may_repeat)
@@ -79,12 +80,19 @@ async def place_order(
     else:
         noted.order_id = outcome.result
     if isinstance(outcome, ClientError) or not outcome.is_waiting:
-        return await _answer(earlier, order, outcome)
+        return await answer_to(earlier, order, outcome)
+    return await answer_after_delay(call, earlier, order, outcome, answer_by)
+
+
+async def answer_after_delay(
+    call: Call, earlier: EarlierOrders, order: Order, reply: Reply, answer_by: float | None = None
+) -> Placed:
+    """Return the answer to an order that has just entered a taker delay, once that has ended."""
     end = await delay_end(
-        call.services.exchange, outcome, account, answer_by, is_new=True, feed=earlier.feed
+        call.services.exchange, reply, call.account, answer_by, is_new=True, feed=earlier.feed
     )
-    outcome = outcome._replace(log_index=end.log_index, filled=end.filled)
-    return after_delay(await _answer(earlier, order, outcome), end, order.time_in_force)
+    reply = reply._replace(log_index=end.log_index, filled=end.filled)
+    return after_delay(await answer_to(earlier, order, reply), end, order.time_in_force)
 
 
 async def place_orders(
@@ -96,97 +104,41 @@ async def place_orders(
     last_edits: Sequence[int | None] = (),
 ) -> list[Placed | ProblemAnswer]:
     """Do the same for orders that are sent together, and return the answer to each."""
-    batch = Batch(call, orders, may_repeat=may_repeat)
-    await batch.check(are_own_ids, last_edits or [None] * len(orders))
-    sent = batch.unanswered()
-    await batch.send(wait=True)
-    answers = [
-        one if isinstance(one, Placed) else answer_for(call, one) for one in batch.outcomes()
-    ]
+    noted = [note_order(call, one) for one in orders]
+    last_edits = last_edits or [None] * len(orders)
+    if any(one is not None for one in last_edits):
+        await read_texts(call.services, [one.market for one in orders])
+    earlier = await call.services.retries.earlier_orders(call.account, may_repeat=may_repeat)
+    answers: dict[int, Placed | ProblemAnswer] = {}
+    for at, order in enumerate(orders):
+        try:
+            before = await answer_without_sending(
+                call, earlier, order, last_edits[at], is_own_id=are_own_ids[at]
+            )
+        except (Problem, ClientError) as error:
+            answers[at] = answer_for(call, error)
+        else:
+            if before is not None:
+                answers[at] = before
+    sent = [at for at in range(len(orders)) if at not in answers]
+    new = [orders[at] for at in sent]
+    for order in new:
+        earlier.note_sent(order)
+    replies = await act_many(call, lambda entry: entry.place_many(new, account=call.account), new)
+    for at, order, reply in zip(sent, new, replies, strict=True):
+        if isinstance(reply, Reply):
+            noted[at].order_id = reply.result
+        try:
+            answers[at] = await answer_to(earlier, order, reply)
+        except (Problem, ClientError) as error:
+            answers[at] = answer_for(call, error)
     if _may_wait(call.services.exchange.client.orders):
         delayed = await asyncio.gather(*(_with_delay(call, orders[at], answers[at]) for at in sent))
-        for at, answer in zip(sent, delayed, strict=True):
-            answers[at] = answer
-    return answers
+        answers.update(zip(sent, delayed, strict=True))
+    return [answers[at] for at in range(len(orders))]
 
 
-class Batch:
-    """Orders that are sent together. Each is named by its position, and has its own outcome."""
-
-    def __init__(self, call: Call, orders: Sequence[NewOrder], *, may_repeat: bool) -> None:
-        """Begin without outcomes."""
-        self._call, self._orders, self._may_repeat = call, orders, may_repeat
-        self._noted = [_noted(call, one) for one in orders]
-        self._outcomes: dict[int, Outcome] = {}
-
-    async def check(
-        self,
-        are_own_ids: Sequence[bool],
-        last_edits: Sequence[int | None],
-        answer_by: float | None = None,
-    ) -> None:
-        """Answer the retries, and the orders that may not be sent. Raises ClientError, Problem."""
-        call, retries = self._call, self._call.services.retries
-        if any(one is not None for one in last_edits):
-            await read_texts(call.services, [one.market for one in self._orders])
-        earlier = await retries.earlier_orders(call.account, may_repeat=self._may_repeat)
-        self._earlier, earlier.answer_by = earlier, answer_by
-        for at, order in enumerate(self._orders):
-            try:
-                before = await answer_without_sending(
-                    call, earlier, order, last_edits[at], is_own_id=are_own_ids[at]
-                )
-            except (Problem, ClientError, StillWaitingError) as error:
-                self._outcomes[at] = error
-            else:
-                if before is not None:
-                    self._outcomes[at] = before
-
-    def unanswered(self) -> list[int]:
-        """Return the positions of the orders without an outcome."""
-        return [at for at in range(len(self._orders)) if at not in self._outcomes]
-
-    def fail(self, positions: Iterable[int], error: Problem | ClientError) -> None:
-        """Give some orders an error as their outcome."""
-        self._outcomes.update(dict.fromkeys(positions, error))
-
-    async def send(self, *, wait: bool) -> None:
-        """Send the orders without an outcome. Raises ClientError, Problem.
-
-        Without `wait`, the outcome of an order that enters a taker delay is NewlyWaitingError.
-        """
-        call, earlier, positions = self._call, self._earlier, self.unanswered()
-        new = [self._orders[at] for at in positions]
-        for order in new:
-            earlier.note_sent(order)
-        replies = await act_many(
-            call,
-            lambda entry: entry.place_many(new, account=call.account, wait=wait),
-            new,
-            may_be_delayed=wait,
-        )
-        for at, order, reply in zip(positions, new, replies, strict=True):
-            if isinstance(reply, Reply):
-                self._noted[at].order_id = reply.result
-                if reply.is_waiting:
-                    earlier.note_placed(reply.result, order)
-                    self._outcomes[at] = NewlyWaitingError(reply.result)
-                    continue
-            try:
-                self._outcomes[at] = await _answer(earlier, order, reply)
-            except (Problem, ClientError, StillWaitingError) as error:
-                self._outcomes[at] = error
-
-    def outcomes(self) -> list[Outcome]:
-        """Return the outcome of each order, once all have one."""
-        return [self._outcomes[at] for at in range(len(self._orders))]
-
-
-class NewlyWaitingError(StillWaitingError):
-    """The order waits for its taker delay, and this request has placed it."""
-
-
-def _noted(call: Call, order: Order) -> NotedOrder:
+def note_order(call: Call, order: Order) -> NotedOrder:
     """Name an order in its request's span, before anything can fail."""
     noted = NotedOrder(order.market, order.client_order_id)
     if call.span is not None:
@@ -241,7 +193,7 @@ async def answer_without_sending(
     return before
 
 
-async def _answer(earlier: EarlierOrders, order: Order, outcome: Reply | ClientError) -> Placed:
+async def answer_to(earlier: EarlierOrders, order: Order, outcome: Reply | ClientError) -> Placed:
     """Return the answer to an order that was sent. Raises ClientError, Problem."""
     if isinstance(outcome, ClientError):
         before = await earlier.answer_after(order, outcome)
@@ -254,12 +206,9 @@ async def _answer(earlier: EarlierOrders, order: Order, outcome: Reply | ClientE
     return await placed(earlier.feed, outcome, order.client_order_id)
 
 
-def answer_for(call: Call, error: Problem | ClientError | StillWaitingError) -> ProblemAnswer:
+def answer_for(call: Call, error: Problem | ClientError) -> ProblemAnswer:
     """Return the answer to one order of several that has not succeeded."""
-    if isinstance(error, StillWaitingError):
-        problem = Problem(504, "outcome_unknown", f"{error}: ask again", status=UNKNOWN)
-    else:
-        problem = error if isinstance(error, Problem) else problem_of(error)
+    problem = error if isinstance(error, Problem) else problem_of(error)
     note_failure(call, problem)
     return problem.answer()
 
@@ -286,6 +235,21 @@ async def _send(account: int, one: Order, orders: OrderEntry) -> Reply:
                     raise
     named = {name: getattr(one, name) for name in TERMS}
     return await orders.place(account=account, wait=False, **named)
+
+
+def submit(entry: OrderEntry, write: Write) -> asyncio.Future[Reply]:
+    """Send a command without the client's checks, and return its future reply. Raises Problem."""
+    try:
+        return entry.sender.submit(write)
+    except (ValueError, OverflowError) as error:
+        raise invalid("", "a number in this request is too large") from error
+
+
+async def execute(entry: OrderEntry, write: Write) -> Reply:
+    """Do the same once the session has room, and return the reply. Raises ClientError, Problem."""
+    if not entry.sender.session.has_room:
+        await entry.sender.session.wait_for_room(WAIT_SECONDS)
+    return await submit(entry, write)
 
 
 async def placed(feed: AccountFeed | None, reply: Reply, client_order_id: int | None) -> Placed:

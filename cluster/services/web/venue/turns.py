@@ -9,6 +9,7 @@ from collections import OrderedDict
 from collections.abc import Sequence
 from typing import Final
 
+from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.cluster.services.web.http.problems import refused
 from quorumbook.cluster.services.web.views.meaning import Order
 
@@ -37,16 +38,25 @@ class Turn:
         """Whether all earlier requests have sent their command or have ended."""
         return next(iter(self._turns), self) is self
 
-    async def wait(self) -> None:
+    async def wait(self, seconds: float = WAIT_SECONDS) -> None:
         """Return when this is the first. Raises Problem."""
         if self.is_first:
             return
         self._is_first = asyncio.get_running_loop().create_future()
         try:
-            await asyncio.wait_for(self._is_first, WAIT_SECONDS)
+            await asyncio.wait_for(self._is_first, seconds)
         except TimeoutError as error:
             message = "earlier requests of this connection still wait; nothing happened"
             raise refused("exchange_unavailable", message) from error
+
+    def begin_sending(self, action: Order | str, orders: OrderEntry) -> OrderEntry:
+        """Return what writes the command, before this task waits again. Raises Problem."""
+        self.sent = action
+        self.leave()
+        return orders
+
+    def check_rejection(self) -> None:
+        """Raise Problem if a rejection may be that of a no-op in the command's place."""
 
     def leave(self) -> None:
         """Let the next request go on, once the running task waits or ends."""

@@ -187,10 +187,10 @@ class Placed(msgspec.Struct, frozen=True):
 
 
 class Pending(msgspec.Struct, frozen=True):
-    """A joined order whose result is not known yet, as during a taker delay.
+    """A joined or ordered order whose result is not known yet, as during a taker delay.
 
-    Send it to `POST /v1/orders` with its idempotency key: the answer is its result. `repeated`:
-    an earlier request has sent it.
+    An ordered one gets a second answer. Send a joined one to `POST /v1/orders` with its idempotency
+    key: the answer is its result. `repeated`: an earlier request has sent it.
     """
 
     repeated: bool
@@ -203,6 +203,12 @@ class Done(msgspec.Struct, frozen=True):
     log_index: int
     status: str = "accepted"
     repeated: bool = False
+
+
+class Cancelled(Done, frozen=True):
+    """An order that is cancelled. With `waiting`, it is in a taker delay, and can still trade."""
+
+    waiting: int | UnsetType = UNSET
 
 
 class CancelledAll(msgspec.Struct, frozen=True):

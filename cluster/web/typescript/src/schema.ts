@@ -326,7 +326,11 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** Let an order group fill up to its limit again. Cancelled orders do not come back */
+    /**
+     * Let an order group fill up to its limit again. Cancelled orders do not come back
+     * @description Under an approval, you can reset only a group that it has made, and only until anybody else
+     *     triggers or lowers that group.
+     */
     post: operations['reset_order_group'];
     delete?: never;
     options?: never;
@@ -1600,6 +1604,23 @@ export interface paths {
     patch?: never;
     trace?: never;
   };
+  '/v1/rewards/me/markets': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /** List the wallet's liquidity rewards of one day, by market */
+    get: operations['list_own_market_rewards'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
   '/v1/rewards/referrer': {
     parameters: {
       query?: never;
@@ -2649,6 +2670,18 @@ export interface components {
     OrderChange: {
       price?: string | null;
       shares?: string | null;
+    };
+    /**
+     * Cancelled
+     * @description An order that is cancelled. With `waiting`, it is in a taker delay, and can still trade.
+     */
+    Cancelled: {
+      log_index: number;
+      /** @default accepted */
+      status: string;
+      /** @default false */
+      repeated: boolean;
+      waiting?: number;
     };
     /**
      * Done
@@ -4376,6 +4409,24 @@ export interface components {
       refund: string;
     };
     /**
+     * Page[MarketReward]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_MarketReward_: {
+      data: components['schemas']['MarketReward'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * MarketReward
+     * @description What the wallet's orders in one market have earned in a day, and that day's whole `pool`.
+     */
+    MarketReward: {
+      market: number;
+      amount: string;
+      pool: string;
+    };
+    /**
      * Referrer
      * @description A referral link, or the code in it.
      */
@@ -5464,6 +5515,8 @@ export interface components {
       op: 'cancel';
       order_id?: string | null;
       client_order_id?: string | null;
+      /** @description Default: `false` */
+      even_if_waiting?: boolean;
       id: number | string;
       idempotency_key?: string | null;
       csrf_token?: string | null;
@@ -5494,6 +5547,64 @@ export interface components {
       /** @enum {unknown} */
       op: 'cancel_on_disconnect';
       timeout_ms: number;
+      id: number | string;
+      idempotency_key?: string | null;
+      csrf_token?: string | null;
+      traceparent?: string | null;
+    };
+    /**
+     * StreamLimitGroup
+     * @description Create an order group or change its limit, as `PUT /v1/order-groups/{group}` does.
+     */
+    StreamLimitGroup: {
+      /** @enum {unknown} */
+      op: 'limit_group';
+      group: number;
+      /**
+       * @description An exact decimal number
+       * @example 100
+       * @example 412.8
+       */
+      shares: string;
+      id: number | string;
+      idempotency_key?: string | null;
+      csrf_token?: string | null;
+      traceparent?: string | null;
+    };
+    /**
+     * StreamResetGroup
+     * @description Reset an order group, as `POST /v1/order-groups/{group}/reset` does.
+     */
+    StreamResetGroup: {
+      /** @enum {unknown} */
+      op: 'reset_group';
+      group: number;
+      id: number | string;
+      idempotency_key?: string | null;
+      csrf_token?: string | null;
+      traceparent?: string | null;
+    };
+    /**
+     * StreamTriggerGroup
+     * @description Trigger an order group, as `POST /v1/order-groups/{group}/trigger` does.
+     */
+    StreamTriggerGroup: {
+      /** @enum {unknown} */
+      op: 'trigger_group';
+      group: number;
+      id: number | string;
+      idempotency_key?: string | null;
+      csrf_token?: string | null;
+      traceparent?: string | null;
+    };
+    /**
+     * StreamDeleteGroup
+     * @description Delete an order group, as `DELETE /v1/order-groups/{group}` does.
+     */
+    StreamDeleteGroup: {
+      /** @enum {unknown} */
+      op: 'delete_group';
+      group: number;
       id: number | string;
       idempotency_key?: string | null;
       csrf_token?: string | null;
@@ -5909,10 +6020,10 @@ export interface components {
     };
     /**
      * Pending
-     * @description A joined order whose result is not known yet, as during a taker delay.
+     * @description A joined or ordered order whose result is not known yet, as during a taker delay.
      *
-     *     Send it to `POST /v1/orders` with its idempotency key: the answer is its result. `repeated`:
-     *     an earlier request has sent it.
+     *     An ordered one gets a second answer. Send a joined one to `POST /v1/orders` with its idempotency
+     *     key: the answer is its result. `repeated`: an earlier request has sent it.
      */
     Pending: {
       repeated: boolean;
@@ -6181,7 +6292,9 @@ export interface operations {
   };
   cancel_order: {
     parameters: {
-      query?: never;
+      query?: {
+        even_if_waiting?: boolean;
+      };
       header?: {
         /** @description The same request with the same key runs once */
         'Idempotency-Key'?: string;
@@ -6199,7 +6312,7 @@ export interface operations {
           [name: string]: unknown;
         };
         content: {
-          'application/json': components['schemas']['Done'];
+          'application/json': components['schemas']['Cancelled'];
         };
       };
       /** @description Not done */
@@ -9279,6 +9392,37 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['OwnRewards'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_own_market_rewards: {
+    parameters: {
+      query?: {
+        day?: string;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_MarketReward_'];
         };
       };
       /** @description Not done */

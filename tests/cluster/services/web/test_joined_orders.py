@@ -1,20 +1,14 @@
 """Orders that a client has joined behave as if each had come alone, on the reference exchange."""
 
-import asyncio
 from collections.abc import Iterator
-from typing import Any
 
-import httpx2
 import pytest
 
-from quorumbook import ApiError, WebClient
-from quorumbook.client.web import market_data
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process
 from tests.cluster.services.web.test_idempotency import close_many_orders, open_orders
 from tests.support.waiting import wait_until
-from tests.support.web.browser import Browser, SignedRequest, approve
-from tests.support.web.event_loop import in_event_loop
+from tests.support.web.browser import Browser, SignedRequest
 from tests.support.web.web_process import at, new_program
 
 pytestmark = pytest.mark.integration
@@ -40,15 +34,6 @@ def bid(venue: Venue, **terms: object) -> dict[str, object]:
 
 def body_of(*orders: tuple[str, dict[str, object]]) -> dict[str, object]:
     return {"orders": [{"idempotency_key": key, "order": order} for key, order in orders]}
-
-
-def client_of(bot: Browser, retry_seconds: float = 30) -> WebClient:
-    return WebClient(bot.url, ":".join(bot.key or ()), retry_seconds=retry_seconds)
-
-
-def place_many(web: WebClient, venue: Venue, count: int) -> asyncio.Future[list[Any]]:
-    calls = (web.place(venue.market, "buy", "yes", "0.01", 10) for _ in range(count))
-    return asyncio.gather(*calls, return_exceptions=True)
 
 
 def test_each_order_has_the_answer_that_it_would_have_alone(venue: Venue, bot: Browser) -> None:
@@ -116,44 +101,9 @@ def test_copy_of_a_signed_request_places_no_order_that_was_rejected(
     bot("DELETE", "/v1/orders")
 
 
-@in_event_loop
-async def test_orders_stand_once_after_a_lost_answer(
-    venue: Venue, bot: Browser, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    async def lose(response: httpx2.Response) -> None:
-        if response.url.path == JOINED:
-            raise httpx2.ReadError("cut off")
-
-    http = httpx2.AsyncClient(base_url=venue.url, trust_env=False, event_hooks={"response": [lose]})
-    monkeypatch.setattr(market_data, "connect", lambda _: http)
-    async with client_of(bot) as web:
-        placed = await place_many(web, venue, 20)
-        assert all(one.repeated for one in placed)
-        assert len({one.order_id for one in placed}) == (await web.cancel_all()).cancelled == 20
-
-
-@in_event_loop
-async def test_each_order_counts_for_the_rate_limit_and_a_refused_one_is_sent_again(
-    venue: Venue, bot: Browser, strict_url: str
-) -> None:
-    async with client_of(at(strict_url, bot), retry_seconds=0) as web:
-        found = await place_many(web, venue, 40)
-    refused = [one for one in found if isinstance(one, ApiError)]
-    assert {(one.status, one.code) for one in refused} == {("refused", "too_many_requests")}
+def test_each_order_counts_for_the_rate_limit(venue: Venue, bot: Browser, strict_url: str) -> None:
+    body = body_of(*((str(one), bid(venue)) for one in range(40)))
+    results = at(strict_url, bot)("POST", JOINED, body).json["results"]
+    refused = [one for one in results if one["status"] != "accepted"]
+    assert {(one["status"], one["code"]) for one in refused} == {("refused", "too_many_requests")}
     assert 20 <= open_orders(bot) == 40 - len(refused)
-    async with client_of(at(strict_url, bot)) as web:
-        assert len({one.order_id for one in await place_many(web, venue, 25)}) == 25
-        assert (await web.cancel_all()).cancelled == 65 - len(refused)
-
-
-@in_event_loop
-async def test_orders_run_in_the_order_of_the_calls_within_a_budget_and_before_a_cancel(
-    venue: Venue,
-) -> None:
-    wallet, owner = venue.wallet(), Browser(venue.url)
-    owner.log_in(wallet)
-    slot = approve(owner, wallet, slot="new", budget="0.3").json["slot"]
-    async with client_of(new_program(owner, slot=slot)) as web:
-        found, cancelled = await asyncio.gather(place_many(web, venue, 5), web.cancel_all())
-    assert [one.code for one in found[3:]] == ["agent_spend_exceeded"] * 2
-    assert cancelled.cancelled == 3

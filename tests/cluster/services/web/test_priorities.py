@@ -42,7 +42,7 @@ from quorumbook.cluster.services.web.retries.recent_orders import RecentOrders
 from quorumbook.cluster.services.web.settings import RateSettings
 from quorumbook.cluster.services.web.stream import outbox
 from quorumbook.cluster.services.web.trading import acting
-from quorumbook.cluster.services.web.trading.placing import Batch
+from quorumbook.cluster.services.web.trading.placing import place_orders
 from quorumbook.cluster.services.web.venue.exchange import STALLED_SECONDS, Exchange
 from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads
 from quorumbook.node.protocol.messages import MAX_QUERIES
@@ -254,11 +254,14 @@ async def test_orders_that_wait_for_no_delay_count_as_in_flight_until_their_repl
     services.commands, services.retries.earlier_orders = queue, AsyncMock()
     services.retries.earlier_orders.return_value = EarlierOrders(Mock(), None, may_repeat=False)
     services.admission.has_rules = services.vault_condition.is_outdated = False
+    services.exchange.client.orders.delayed = None
     services.exchange.orders_in().place_many.return_value = replies
     orders = [NewOrder(market=1, intent=Intent.BUY_YES, price=100, lots=100)] * OF_OWNER_MAX
-    batch = Batch(call, orders, may_repeat=False)
-    await batch.check([False] * len(orders), [None] * len(orders))
-    (sending,) = await started(batch.send(wait=wait))
+    if wait:
+        work = place_orders(call, orders, [False] * len(orders), may_repeat=False)
+    else:
+        work = acting.act(call, lambda entry: entry.place_many(orders), "", len(orders))
+    (sending,) = await started(work)
     for _ in range(3):
         await asyncio.sleep(0)
     assert queue.try_enter(services.shares.of_account(), 1) == wait

@@ -105,7 +105,7 @@ def test_maker_who_cancels_in_time_is_not_filled(venue: Venue) -> None:
     assert (resting["filled"], resting["after_delay"]["rested"]) == ("0", "2")
 
 
-def test_joined_orders_wait_for_no_delay_but_their_own(venue: Venue) -> None:
+def test_concurrent_orders_wait_for_no_delay_but_their_own(venue: Venue) -> None:
     one, user = Delayed(venue), new_program(venue.trader())
 
     async def scenario() -> None:
@@ -127,6 +127,29 @@ def test_joined_orders_wait_for_no_delay_but_their_own(venue: Venue) -> None:
             assert (failure.value.status, failure.value.code) == ("rejected", "cannot_fill")
 
     with ThreadPoolExecutor(1) as thread:  # Playwright's event loop may run in this one.
+        thread.submit(asyncio.run, scenario()).result()
+
+
+def test_cancel_returns_beside_waiting_orders_and_keeps_a_remainder_from_resting(
+    venue: Venue,
+) -> None:
+    one, user = Delayed(venue, 10_000), new_program(venue.trader())
+
+    async def scenario() -> None:
+        async with WebClient(venue.url, ":".join(user.key or ())) as web:
+            take = partial(web.place, one.market, "buy", "yes", "0.5")
+            takers = [asyncio.create_task(take(15 if at == 0 else 2)) for at in range(120)]
+            resting = await web.place(venue.market, "buy", "yes", "0.01", 10)
+            assert (await web.cancel(resting.order_id)).cancelled == 1
+            first = min(await web.orders(one.market), key=lambda order: int(order.order_id))
+            done = await web.cancel(first.order_id)
+            assert (done.cancelled, done.waiting) == (0, 1)
+            assert not any(taker.done() for taker in takers)
+            placed, *others = await asyncio.gather(*takers)
+            assert (placed.filled, placed.after_delay.reason) == (10, "user")
+            assert (await web.cancel_all()).cancelled == len(others)
+
+    with ThreadPoolExecutor(1) as thread:
         thread.submit(asyncio.run, scenario()).result()
 
 

@@ -1,0 +1,28 @@
+"""Random calls of the web clients keep the manual's promises about their order."""
+
+import asyncio
+
+import pytest
+
+from tests.cluster.services.web.ordered.walks import LANES, new_stage, run_walks
+
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("ordered commands")]
+
+
+@pytest.fixture(scope="module")
+def stage(tmp_path_factory):
+    with new_stage(tmp_path_factory.mktemp("ordered")) as found:
+        yield found
+
+
+def test_every_call_gets_through_the_rate_limit_in_its_order(stage):
+    seen = asyncio.run(run_walks(stage, range(LANES), is_calm=True))
+    assert seen["walks"] == LANES
+    assert seen["accepted"]
+    assert seen["cancelled_unsent"]
+
+
+def test_promises_hold_under_faults(stage):
+    seen = asyncio.run(run_walks(stage, range(100, 100 + 3 * LANES)))
+    assert seen["walks"] == 3 * LANES
+    assert seen["killed web process"]
