@@ -29,7 +29,7 @@ async def read_ahead(source: AsyncGenerator[Json], channel: str) -> AsyncGenerat
     async def read() -> None:
         async with aclosing(source):
             async for message in source:
-                place = message.get("market") or 0 if merge else next(numbers)
+                place = book_of(message, channel) if merge else next(numbers)
                 unread[place] = (
                     merge(unread[place], message) if merge and place in unread else message
                 )
@@ -52,6 +52,11 @@ async def read_ahead(source: AsyncGenerator[Json], channel: str) -> AsyncGenerat
     finally:
         reading.cancel()
         await asyncio.gather(reading, return_exceptions=True)
+
+
+def book_of(message: Json, channel: str) -> int:
+    """Return the market of a book's message, and else 0. Only books share a connection."""
+    return int(message.get("market", 0)) if channel == "book" else 0
 
 
 def _merger_of(channel: str) -> Callable[[Json, Json], Json] | None:

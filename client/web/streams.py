@@ -14,7 +14,7 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, WebSocketException
 
 from quorumbook.client.web import answers
-from quorumbook.client.web.backlog import changed_book, read_ahead
+from quorumbook.client.web.backlog import book_of, changed_book, read_ahead
 from quorumbook.client.web.requests import (
     REQUEST_SECONDS,
     ApiError,
@@ -53,7 +53,7 @@ class Channel:
         self._name: str = topics[0]["channel"]
         self._patience_seconds = patience_seconds
         self._sequences: dict[int, int] = {}
-        """By market, or under 0."""
+        """By `book_of`."""
         self._has_worked = False
 
     def messages(self) -> AsyncGenerator[Json]:
@@ -96,7 +96,7 @@ class Channel:
                 is_passing = any(one in message["code"] for one in _PASSING)
                 status = "refused" if is_passing else "rejected"
                 raise ApiError(status, message["code"], message["message"], message)
-            market = message.get("market") or 0
+            market = book_of(message, self._name)
             if message["type"] == "update" and message["previous"] != self._sequences.get(market):
                 return None
             if message["type"] in {"snapshot", "update"}:
