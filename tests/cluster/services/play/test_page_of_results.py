@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Locator, expect
 
 from tests.cluster.services.play.test_page import (
     SIGN_UP,
@@ -11,10 +11,13 @@ from tests.cluster.services.play.test_page import (
     chromium,
     exchange,
     new_phone,
+    play,
 )
 from tests.cluster.services.web.test_page_journeys import inspect
 from tests.support.web.moderators import Moderator, soon
+from tests.support.web.passkeys import on_localhost
 from tests.support.web.play_exchange import PlayExchange
+from tests.support.web.taps import tap_three_times
 
 __all__ = ["chromium", "exchange", "new_phone"]
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
@@ -139,3 +142,25 @@ def test_member_who_watches_gets_one_notice_for_each_cancellation_and_payouts_st
     inspect(page, "cancellations")
     taken.scroll_into_view_if_needed()
     inspect(page, "refund-rows")
+
+
+def test_second_tap_does_nothing_in_the_dialog_that_the_first_has_opened(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    founder = new_phone()
+    page = founder.page
+    page.goto(on_localhost(play(exchange, "founder")["link"]))
+    founder.tap("Continue with a new passkey")
+    page.get_by_label("Your name").fill("Frida")
+    founder.tap("Save")
+
+    def button(name: str) -> Locator:
+        return page.get_by_role("button", name=name, exact=True)
+
+    tap_three_times(button("Frida"), button("Recover a lost account"))
+    tap_three_times(button("Give play money"), button("Confirm"))
+    page.keyboard.press("Escape")
+    tap_three_times(button("Require invitations"), button("Admit only invited people"))
+    page.goto("/leaderboard")
+    expect(page.locator("gift-list li", has_text="Frida")).to_contain_text("the founder")
+    founder.check("moderators")
