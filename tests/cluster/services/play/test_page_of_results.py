@@ -16,6 +16,7 @@ from tests.cluster.services.play.test_page import (
 from tests.cluster.services.web.test_page_journeys import inspect
 from tests.support.web.moderators import Moderator, soon
 from tests.support.web.passkeys import on_localhost
+from tests.support.web.phone_view import look_in_two_languages
 from tests.support.web.play_exchange import PlayExchange
 from tests.support.web.taps import tap_three_times
 
@@ -40,7 +41,7 @@ def test_default_bet_fills_whole_and_its_refund_is_shown(
     phone.tap(SIGN_UP)
     phone.expect_bet()
     phone.check("bet")
-    soon(lambda: page.evaluate("Object.keys(localStorage).some(one => /^payouts from/.test(one))"))
+    soon(lambda: page.evaluate("Object.keys(localStorage).some(one => /^record seen/.test(one))"))
     page.goto("/licenses.txt")
 
     moderator.do("cancel", event)
@@ -50,6 +51,8 @@ def test_default_bet_fills_whole_and_its_refund_is_shown(
         "Cancelled. You got your 100.00 acorns back."
     )
     expect(page.locator(".last-visit li")).to_have_count(1)
+    expect(page.get_by_text("You got your 100.00 acorns back.")).to_have_count(1)
+    page.get_by_role("button", name="Dismiss").click()
     expect(page.locator(".outcome")).to_contain_text("You got your 100.00 acorns back.")
     expect(page.locator(".cash")).to_contain_text("1,000.00")
     phone.check("refund")
@@ -75,20 +78,21 @@ def test_refund_of_a_result_that_was_seen_is_shown_once(
     event, _ = moderator.ask("Will it thaw?", liquidity=100_000, challenge_seconds=1)
     page = phone.page
 
-    def await_cursor(kind: str, least: int) -> None:
-        test = f"([name, time]) => name.startsWith('{kind} from') && time >= {least}"
+    def await_cursor(name: str, least: int) -> None:
+        time = "[JSON.parse(mark)].flat()[0]"
+        test = f"([name, mark]) => name.startsWith('{name}') && {time} >= {least}"
         soon(lambda: page.evaluate(f"Object.entries(localStorage).some({test})"))
 
     page.goto(f"/events/{event}?side=yes")
     phone.first_bet()
-    await_cursor("payouts", 0)
-    await_cursor("refunds", 0)
+    await_cursor("record seen", 0)
+    await_cursor("refunds from", 0)
     page.goto("/licenses.txt")
     moderator.do("resolve", event, winner=0)
     soon(lambda: phone.get("/v1/activity?kind=redeem")["data"])
     page.goto("/")
     expect(page.locator(".last-visit")).to_contain_text("Your shares did not win")
-    await_cursor("payouts", 1)
+    await_cursor("record seen", phone.get("/v1/activity?kind=redeem")["data"][0]["time"])
     page.goto("/licenses.txt")
 
     moderator.do("cancel", event)
@@ -96,7 +100,11 @@ def test_refund_of_a_result_that_was_seen_is_shown_once(
     page.goto("/")
 
     expect(page.locator(".last-visit li")).to_contain_text("You got your 100.00 acorns back.")
-    await_cursor("refunds", 1)
+    await_cursor("refunds from", 1)
+    soon(lambda: len(phone.get("/v1/activity?kind=deposit")["data"]) == 2)
+    page.reload()
+    await_cursor("record seen", phone.get("/v1/activity?kind=deposit")["data"][0]["time"])
+    expect(page.locator(".last-visit")).to_have_count(0)
     with page.expect_response("**/v1/play/refunds/me?*") as again:
         page.reload()
     assert again.value.json()["data"] == []
@@ -115,9 +123,7 @@ def test_member_who_watches_gets_one_notice_for_each_cancellation_and_payouts_st
         page.goto(f"/events/{race}?market={market}&side=yes&amount=20")
         phone.tap("for 20.00 acorns")
         phone.expect_bet()
-    soon(
-        lambda: page.evaluate("Object.keys(localStorage).some(name => /^deposits from/.test(name))")
-    )
+    soon(lambda: page.evaluate("Object.keys(localStorage).some(name => /^record seen/.test(name))"))
     page.goto("/portfolio")
     page.get_by_role("tab", name="History").click()
 
@@ -163,4 +169,4 @@ def test_second_tap_does_nothing_in_the_dialog_that_the_first_has_opened(
     tap_three_times(button("Require invitations"), button("Admit only invited people"))
     page.goto("/leaderboard")
     expect(page.locator("gift-list li", has_text="Frida")).to_contain_text("the founder")
-    founder.check("moderators")
+    look_in_two_languages(page, "moderators")

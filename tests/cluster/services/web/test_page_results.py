@@ -92,7 +92,7 @@ def test_payout_of_a_cancelled_market_is_shown_once_at_the_next_visit(phone: Vis
     page.goto(f"{path}&side=yes")
     page.get_by_role("button", name="Buy YES for $100.00").click()
     expect(page.get_by_role("heading", name="✓ Bought 400 YES")).to_be_visible()
-    page.wait_for_function("Object.keys(localStorage).some(one => one.startsWith('payouts from'))")
+    page.wait_for_function("Object.keys(localStorage).some(one => one.startsWith('record seen'))")
     await_preview(venue, event, "25% chance of YES.")
     page.goto("/licenses.txt")
     with ThreadPoolExecutor(1) as pool:
@@ -106,7 +106,9 @@ def test_payout_of_a_cancelled_market_is_shown_once_at_the_next_visit(phone: Vis
     assert_accessible(page)
     with page.expect_response("**/v1/activity?*") as again:
         page.reload()
-    assert again.value.json()["data"] == []
+    assert [row["kind"] for row in again.value.json()["data"]] == ["redeem"]  # It was seen.
+    expect(page.locator(".outcome")).to_contain_text("Your $100.00 on YES paid $200.00.")
+    expect(page.locator(".last-visit")).to_have_count(0)
 
 
 def test_change_of_the_day_follows_the_newest_price_and_the_offers(phone: Visitor) -> None:

@@ -6,11 +6,12 @@ import { repeat } from 'lit/directives/repeat.js';
 import { ActingView } from '../parts/acting-view';
 import { askFirst } from '../parts/confirmation';
 import { Loading } from '../parts/loading';
-import { Failure, get, post, remove } from '../state/api';
+import { Failure, get, post, remove, getShared } from '../state/api';
 import { now } from '../state/clock';
 import type { Schemas } from '../state/contract';
-import { withMarkup } from '../text/language';
 import { date, playCurrency, shortTime } from '../text/numbers';
+import { firstProgram, firstProgramWords, referenceLink } from './first-program';
+import { titleOf } from '../text/market-words';
 
 type Key = Schemas['KeyView'];
 
@@ -42,7 +43,13 @@ export class ApiKeys extends ActingView {
   /** Its secret is kept only in memory. */
   @state() private made?: Schemas['NewKey'];
   @state() private isFormOpen = false;
-  @state() private isCopied = false;
+  @state() private copied = '';
+  /** An event that trades, for the first order. */
+  readonly #example = new Loading(async () =>
+    (await getShared('/v1/cards?limit=20', 5)).data.find(
+      ({ series, markets }) => !series && markets[0]?.state === 'open',
+    ),
+  );
   readonly #keys = new Loading(() => get(PATH));
 
   protected override firstUpdated(): void {
@@ -52,7 +59,7 @@ export class ApiKeys extends ActingView {
   protected override render(): TemplateResult {
     const opener = (): TemplateResult => this.button(msg('New API key'), async () => (this.isFormOpen = true));
     return html`<h2>${msg('API keys')}</h2>
-      <p>${msg('A key lets a program use your account. Revoke any key that you do not know.')}</p>
+      <p>${msg('A key lets a program use your account. Revoke any key that you do not know.')} ${referenceLink()}</p>
       ${this.#keys.show(({ data }) => this.#list(data), 1)}
       ${this.made ? this.#secret(this.made) : this.isFormOpen ? this.#form() : opener()} ${this.alert()}`;
   }
@@ -102,33 +109,41 @@ export class ApiKeys extends ActingView {
 
   #secret({ key, secret }: Schemas['NewKey']): TemplateResult {
     const text = `${key.id}:${secret}`;
-    const copy = (): void => {
-      this.field('key-secret').select(); // without a clipboard, the user copies it
-      navigator.clipboard?.writeText(text).then(
-        () => (this.isCopied = true),
-        () => undefined,
-      );
+    const card = key.scopes.includes('trade') ? this.#example.value : undefined;
+    const program = firstProgram(text, card?.markets[0]!.id);
+    const copier = (id: string, name: string, value: string): TemplateResult => {
+      const copy = (): void => {
+        // Without a clipboard, the user copies what is selected.
+        if (id === 'key-secret') this.field(id).select();
+        else getSelection()?.selectAllChildren(this.field(id));
+        navigator.clipboard?.writeText(value).then(
+          () => (this.copied = id),
+          () => undefined,
+        );
+      };
+      return html`<button type="button" @click=${copy}>${this.copied === id ? `✓ ${msg('Copied')}` : name}</button>`;
     };
-    return html`<p role="status">
-        <b>${msg('This key is shown only this once.')}</b>
-        ${withMarkup(str`The guides’ programs read it from ${html`<code>QUORUMBOOK_KEY</code>`}.`)}
-      </p>
+    return html`<p role="status"><b>${msg('This key is shown only this once.')}</b></p>
       <p class="with-button">
         <input type="text" id="key-secret" readonly aria-label=${msg('Key to copy')} .value=${text} />
-        <button type="button" @click=${copy}>${this.isCopied ? `✓ ${msg('Copied')}` : msg('Copy')}</button>
+        ${copier('key-secret', msg('Copy'), text)}
       </p>
+      <p>${firstProgramWords(card && titleOf(card))}</p>
+      <pre id="first-program">${program}</pre>
+      ${copier('first-program', msg('Copy the lines'), program)}
       ${this.button(msg('I have saved it'), async () => (this.made = undefined))}`;
   }
 
   async #make(): Promise<void> {
     const days = Number(this.field('key-days').value);
+    await this.#example.start(); // first, so that the lines do not change while they are read
     try {
       this.made = await post(PATH, {
         label: this.field('key-label').value.trim(),
         scopes: this.field('key-trades').checked ? ['read', 'trade'] : ['read'],
         expires_at: days ? Math.round(now()) + days * DAY_MS : null,
       });
-      this.isFormOpen = this.isCopied = false;
+      [this.isFormOpen, this.copied] = [false, ''];
     } catch (error) {
       // Waiting a moment does not help against the quotas of keys.
       if (error instanceof Failure && error.code === 'too_many_requests' && error.retryAfterMs > MINUTE_MS)

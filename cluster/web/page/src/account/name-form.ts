@@ -1,6 +1,6 @@
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
-import { customElement, state } from 'lit/decorators.js';
+import { customElement, state, property } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
 import { get, put } from '../state/api';
 import { Loading } from '../parts/loading';
@@ -11,6 +11,7 @@ const OWN = '/v1/leaderboard/me';
 /** Asks a member without a name for one. It stands inside the order's form, so it has no form of its own. */
 @customElement('name-form')
 export class NameForm extends ActingView {
+  @property({ attribute: false }) label = msg('Your name on the public leaderboard (optional)');
   @state() private saved: string | null = null;
   readonly #own = new Loading(() => get(OWN));
 
@@ -26,7 +27,7 @@ export class NameForm extends ActingView {
       this.saved = (await put(OWN, { name: this.field('own-name').value })).name;
     };
     const keep = (event: Event): void => event.stopPropagation(); // the order has not changed
-    return html`<label for="own-name" class="soft">${msg('Your name on the public leaderboard (optional)')}</label>
+    return html`<label for="own-name" class="soft">${this.label}</label>
       <p class="with-button" @input=${keep} @change=${keep}>
         <input
           type="text"

@@ -6,7 +6,7 @@ import type { NewKey } from './agents';
 import { exchange } from '../state/exchange';
 import { tabs } from '../parts/tabs';
 import { View } from '../parts/view';
-import { withMarkup } from '../text/language';
+import { LEAST_PYTHON, installCommand, referenceLink } from '../account/first-program';
 
 const SERVER = ['-P', '-m', 'quorumbook.client.agent'];
 const CLIENTS = { mcp: msg('Most clients'), openclaw: 'OpenClaw', shell: 'Shell' };
@@ -81,8 +81,10 @@ export class AgentSetup extends View {
           @input=${({ target }: InputEvent) => (this.python = (target as HTMLInputElement).value)}
         />
         <small id="agent-python-hint">
-          ${withMarkup(str`Version 3.14 or later, after ${html`<code>pip install './quorumbook-client[agent]'</code>`} in Quorumbook’s source folder. For a virtual environment, give the full path of its Python.`)}
+          ${msg(str`Version ${LEAST_PYTHON} or later. For a virtual environment, give the full path of its Python. First install the client:`)}
         </small>
+        <p class="command"><code>${installCommand(quote(this.python.trim() || 'python3'), '[agent]')}</code></p>
+        ${referenceLink()}
       </div>
       ${option('realMoney', msg('Allow orders with real money'), withoutSwitch)}
       ${option('confirms', msg('Ask me before each order'), msg('If the client cannot ask, such as OpenClaw, every order fails.'))}

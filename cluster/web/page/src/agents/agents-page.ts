@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { repeat } from 'lit/directives/repeat.js';
+import './agent-bets';
 import './agent-form';
 import './agent-setup';
 import { type Agent, agents, hasShares, isRunning, nameOf, type NewKey, removeAgent, replaceKey } from './agents';
@@ -142,6 +143,7 @@ export class AgentsPage extends View {
         ${runs ? figure(msg('Budget left'), dollarsDown(agent.remaining)) : ''}
       </dl>
       ${Number(money.shares_without_bid) ? html`<p>${msg(str`Nobody else bids for ${shares(money.shares_without_bid)} of its shares now, so they count as nothing.`)}</p>` : ''}
+      <agent-bets .agent=${agent}></agent-bets>
       ${this.#advice(agent)} ${this.#refused(this.#refusals.get(slot))}
       ${this.trouble.slot === slot ? html`<p role="alert">${this.trouble.text}</p>` : ''}
     </article>`;

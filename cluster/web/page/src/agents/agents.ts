@@ -58,7 +58,10 @@ export async function removeAgent({ keys }: Agent): Promise<void> {
 }
 
 export const nameOf = (agent: Agent): string =>
-  agent.keys[0]?.label || (isRunning(agent) && stored[LAST_NAME]) || msg(str`Agent ${agent.slot}`);
+  agent.keys[0]?.label ||
+  agent.subaccount.name ||
+  (isRunning(agent) && stored[LAST_NAME]) ||
+  msg(str`Agent ${agent.slot}`);
 
 /** Gives an agent a new key, and revokes its others. In this order, as an approval ends with its last key. */
 export async function replaceKey(agent: Agent, name: string): Promise<NewKey> {

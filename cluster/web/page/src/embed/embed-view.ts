@@ -4,9 +4,10 @@ import { html, type TemplateResult } from 'lit';
 import { site } from '../frame/site';
 import { qrCode } from '../parts/qr-code';
 import type { Card, CardMarket, Outcome, Schemas } from '../state/contract';
-import { isOver, nameOf, sideName, timeWords, titleOf, liveChance, hasOffers } from '../text/market-words';
+import { isOver, nameOf, sideName, timeWords, titleOf, liveChance, hasOffers, winnerOf } from '../text/market-words';
 import { chance, date, volume, shortTime } from '../text/numbers';
 import { now } from '../state/clock';
+import { meaningOf, finalWords } from '../text/bet-words';
 
 const DAY_MS = 86_400_000;
 
@@ -26,9 +27,9 @@ interface Answer {
 }
 
 /** Both sides of a single market, the three results of a match, or else the leading answers. */
-function answersOf(card: Card): Answer[] {
-  const [first] = card.markets;
-  if (first && card.market_count === 1)
+function answersOf(card: Card, chosen: CardMarket | null): Answer[] {
+  const first = chosen ?? card.markets[0];
+  if (first && (chosen || card.market_count === 1))
     return (['yes', 'no'] as const).map((outcome) => ({
       name: sideName(first, outcome),
       market: first,
@@ -60,8 +61,9 @@ function stateWords(card: Card, markets: CardMarket[], isVoid: (market: CardMark
   return proposal ? (proposal.disputed ? msg('Disputed') : msg('Proposed')) : msg('Answer to come');
 }
 
-export function embedView({ card, play_currency: play, refunded }: Schemas['Embed'], setting: Setting): TemplateResult {
-  const answers = answersOf(card);
+export function embedView(embed: Schemas['Embed'], setting: Setting): TemplateResult {
+  const { card, market: chosen, score, play_currency: play, refunded } = embed;
+  const answers = answersOf(card, chosen);
   const markets = [...new Set(answers.map(({ market }) => market))];
   const isVoid = ({ id, state }: CardMarket): boolean => state === 'voided' || refunded.includes(id);
   const row = (answer: Answer): TemplateResult => {
@@ -73,9 +75,15 @@ export function embedView({ card, play_currency: play, refunded }: Schemas['Embe
       <bdi>${hasWon ? '✓ ' : ''}${answer.name}</bdi><b>${figure}</b>
     </li>`;
   };
-  const others = card.market_count - markets.length;
+  const others = chosen ? 0 : card.market_count - markets.length;
+  const [first] = markets;
+  const isLive = score && score.home_score !== null && score.status === 'playing' && now() < score.stale_at;
+  const side = (chosen?.line && winnerOf(chosen.result)) || 'yes';
+  const meaning = first && !isVoid(first) && (chosen ? meaningOf(chosen, side) : finalWords(first));
   const facts = [
-    stateWords(card, markets, isVoid),
+    isLive && !markets.every(isOver)
+      ? `${msg('Live')} ${score.home_score}–${score.away_score}`
+      : stateWords(card, markets, isVoid),
     others && msg(str`${others} more`),
     play ? msg('Play money') : Number(card.volume) && msg(str`${volume(card.volume)} volume`),
   ];
@@ -86,9 +94,12 @@ export function embedView({ card, play_currency: play, refunded }: Schemas['Embe
     rel="noopener"
     ?data-old=${Boolean(setting.trouble)}
   >
-    <h1 dir="auto">${titleOf(card)}</h1>
+    <h1 dir="auto">
+      ${titleOf(card)}${chosen && card.market_count + card.lines.length > 1 ? ` · ${nameOf(chosen)}` : ''}
+    </h1>
     <ul>
       ${answers.map(row)}
+      ${meaning ? html`<li class="meaning">${chosen ? `${sideName(chosen, side)}: ` : ''}${meaning}</li>` : ''}
     </ul>
     ${setting.isOverlay ? qrCode(setting.link, site.name) : ''}
     <footer>

@@ -16,6 +16,7 @@ const REFUSALS = [403, 404];
 
 const [, form, page, name] = location.pathname.split('/');
 const parameters = new URLSearchParams(location.search);
+const market = parameters.get('market');
 const isOverlay = form === 'overlay';
 const root = document.documentElement;
 const main = document.querySelector('main')!;
@@ -31,6 +32,7 @@ function chooseLook(): void {
 /** Where the event is traded, with the sharer's referral. */
 function tradingLink(): string {
   const [link, referral] = [new URL(`/${page}/${name}`, location.origin), parameters.get('ref')];
+  if (market) link.searchParams.set('market', market);
   if (referral) link.searchParams.set('ref', referral);
   return link.href;
 }
@@ -41,7 +43,8 @@ async function load(): Promise<Schemas['Embed'] | 'refused' | 'failed'> {
   try {
     // Without the cookie, a member of a closed exchange cannot show it on a stream by mistake.
     const options = { credentials: 'omit', signal: controller.signal } as const;
-    const answer = await fetch(`/v1/embeds/${page}/${name}?max_age=${AGE_SECONDS}`, options);
+    const query = new URLSearchParams({ ...(market && { market }), max_age: String(AGE_SECONDS) });
+    const answer = await fetch(`/v1/embeds/${page}/${name}?${query}`, options);
     if (answer.ok) return JSON.parse(await answer.text(), visible);
     return REFUSALS.includes(answer.status) ? 'refused' : 'failed';
   } catch {

@@ -16,6 +16,7 @@ import {
   nameOf,
   liveChance,
   noChanceWords,
+  winnerOf,
 } from '../text/market-words';
 import { chance } from '../text/numbers';
 import { bars } from '../parts/loading';
@@ -98,13 +99,19 @@ export class EventChart extends View {
             ${withMarkup(str`${html`<b class="live">${chance(price)}</b>`} chance of ${sideName(chosen, 'yes')} ${chosen.series ? '' : changeView(chosen)}`)}
           </p>`
         : html`<p class="now">${noChanceWords(chosen)}</p>`;
+    // The chart of an ended bet with two named sides is that of the side which stands above it.
+    const hasSides = markets.length === 1 && (chosen.sides.length > 0 || chosen.up_or_down);
+    const showsNo = hasSides && winnerOf(chosen.result ?? chosen.proposal?.price ?? null) === 'no';
     // In the order of their numbers, so that a line keeps its colour when chances or the choice change.
     const lines = this.#shown
       .sort((a, b) => a.id - b.id)
       .map((market) => ({
-        name: nameOf(market),
+        name: showsNo ? sideName(market, 'no') : nameOf(market),
         chosen: market === chosen,
-        points: pointsOf(market, this.candles, RANGES[this.range]),
+        points: pointsOf(market, this.candles, RANGES[this.range]).map(([time, yes]): Point => [
+          time,
+          showsNo ? 1 - yes : yes,
+        ]),
       }));
     if (this.range === 'All')
       this.#age = endOf(chosen) - Math.min(...lines.map(({ points }) => points[0]?.[0] ?? Infinity));

@@ -254,7 +254,7 @@ export class EventPage extends View {
           ${evidenceView(market.evidence ? market : (leaderOf(beside) ?? market))} ${questionHistory(event)}
           ${this.#bookAndTrades(market, markets.length + lines.length > 1, isDone)} ${rulesView(event, market)}
         </div>
-        ${isOperator ? editor : isDone ? resultView(market, beside) : ticket}
+        ${isOperator ? editor : isDone ? resultView(market, beside, [...markets, ...lines]) : ticket}
       </div>
       ${isDone || isOperator || results || isLadder(markets) ? '' : this.#buyBar(market, markets.length > 1)}`;
   }
@@ -286,6 +286,7 @@ export class EventPage extends View {
         <a href="#rules">${msg('Full rules')}</a>
         <share-button
           .name=${titleOf(event)}
+          .embedded=${market.line ? market.id : 0}
           .path=${this.follows ? seriesPath(this.slug, chosen) : eventPath(event.slug, chosen)}
         ></share-button>
       </div>

@@ -6,8 +6,10 @@ import { pastBetOf } from '../state/past-bets';
 import { answerOf, fullNameOf, isCancelled, sideName, winnerOf, nameOf } from '../text/market-words';
 import { closing, dollars, playCurrency } from '../text/numbers';
 import { isRefunded } from '../state/refunds';
-import { ownResultWords, refundWords } from '../text/result-words';
+import { ownResultWords, refundWords, ownReasonWords, stakeAndProfit } from '../text/result-words';
 import { withMarkup } from '../text/language';
+import { finalWords } from '../text/bet-words';
+import { isCancellationOnScreen } from '../frame/last-visit';
 
 /** The answer of an exclusive event that has won, or is proposed to. */
 export const leaderOf = <T extends CardMarket>(markets: T[]): T | undefined =>
@@ -46,26 +48,40 @@ function explanation(market: Market): string {
     : msg(str`It becomes final${when}, unless this is disputed or corrected.`);
 }
 
-/** What has come of the user's own bets in an event. Shares that wait for their payout are among the holdings. */
-function ownResults(markets: Market[]): string[] {
-  const refunded = markets.filter(isRefunded).map(({ id }) => id);
-  const named = (market: Market): string =>
-    markets.length > 1 && market.event_kind === 'independent' ? `${nameOf(market)}: ` : '';
-  const results = markets
-    .filter((market) => market.result !== null && !refunded.includes(market.id))
-    .flatMap((market) => (ownResultWords(market) ? named(market) + ownResultWords(market) : []));
-  return refunded.filter((id) => pastBetOf(id)).length ? [refundWords(refunded), ...results] : results;
+/** One of the user's bets: what it has paid, why, and its profit. */
+function ownBet(market: Market, isNamed: boolean): TemplateResult | string {
+  const bet = market.result !== null && pastBetOf(market.id);
+  if (!bet) return '';
+  const words = ownResultWords(market) || msg('You sold before the result.');
+  const needsName = isNamed && (!bet.payout || (market.event_kind === 'independent' && !market.sides.length));
+  return html`<p class="own-bet">
+    <b>${needsName ? `${nameOf(market)}: ` : ''}${words}</b> ${bet.payout && ownReasonWords(market)}
+    ${bet.stake && html`<br /><small>${stakeAndProfit(bet.stake, bet.profit)}</small>`}
+  </p>`;
 }
 
-export function resultView(market: Market, markets: Market[]): TemplateResult {
-  const leader = markets.length > 1 && !isCancelled(market) && leaderOf(markets);
+/** What has come of the user's own bets in an event. Shares that wait for their payout are among the holdings. */
+function ownResults(markets: Market[]): unknown[] {
+  const refunded = markets.filter(isRefunded).map(({ id }) => id);
+  // The news above the page may tell the refund already, and twice it would read like two payments.
+  const hasRefund = refunded.some((id) => pastBetOf(id)) && !refunded.some(isCancellationOnScreen);
+  return [
+    hasRefund ? html`<p><b>${refundWords(refunded)}</b></p>` : '',
+    markets.filter(({ id }) => !refunded.includes(id)).map((market) => ownBet(market, markets.length > 1)),
+  ];
+}
+
+/** `rivals` are the answers of the market's own question, and `all` also has a match's lines. */
+export function resultView(market: Market, rivals: Market[], all: Market[]): TemplateResult {
+  const leader = rivals.length > 1 && !isCancelled(market) && leaderOf(rivals);
+  const final = market.result !== null && pastBetOf(market.id)?.payout ? '' : finalWords(market); // the user's own bet says it below
   return html`<section class="panel answer outcome" aria-label=${msg('Answer')}>
     <small>${fullNameOf(market)}</small>
     <h2>${answerOf(market)}</h2>
+    ${final && html`<p><b>${final}</b></p>`}
     ${leader ? html`<p>${leader.result ? msg('Winner') : msg('Proposed winner')}: <b>${nameOf(leader)}</b></p>` : ''}
     <p>${explanation(market)}</p>
-    ${ownResults(markets).map((words) => html`<p><b>${words}</b></p>`)}
-    ${market.source ? html`<small>${withMarkup(str`Source: ${sourceView(market)}`)}</small>` : ''}
+    ${ownResults(all)} ${market.source ? html`<small>${withMarkup(str`Source: ${sourceView(market)}`)}</small>` : ''}
     <a class="button" href="/portfolio">${msg('Your portfolio')}</a>
   </section>`;
 }

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Event, Market } from '../state/contract';
 import { sourceView } from './event-result';
 import { linkedText } from '../text/linked-text';
-import { hasClosed, sideName, nameOf } from '../text/market-words';
+import { hasClosed, sideName, nameOf, isCancelled, answerOf } from '../text/market-words';
 import { closing, dollars, playCurrency } from '../text/numbers';
 import { rulesOf } from './text-changes';
 import { lazyView, onDemand } from '../parts/on-demand';
@@ -14,6 +14,7 @@ const descriptionOf = (event: Event, market: Market): string =>
   (event.markets.length > 1 ? event : market).description || event.description;
 
 function usualSummary(event: Event, market: Market): string {
+  if (market.proposal?.cancels || isCancelled(market)) return '';
   if (market.line) return usualSummary(event, { ...event.markets[0]!, line: null }); // The page must not jump when a line is chosen.
   if (playCurrency) return event.kind === 'independent' ? '' : msg('Exactly one answer wins.');
   if (market.sides.length)
@@ -81,7 +82,9 @@ export function rulesView(event: Event, market: Market): TemplateResult {
       <dt>${hasClosed(market) ? msg('Trading ended') : msg('Trading ends')}</dt>
       <dd>${market.closes_at ? `${closing(market.closes_at)}.` : withoutTime}</dd>
       <dt>${msg('Payout')}</dt>
-      <dd>${msg(str`The answer is published after trading has ended. Then ${payout} into your cash.`)}</dd>
+      <dd>
+        ${market.proposal?.cancels || isCancelled(market) ? answerOf(market) : msg(str`The answer is published after trading has ended. Then ${payout} into your cash.`)}
+      </dd>
     </dl>
   </section>`;
 }

@@ -3,11 +3,12 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
 import { exchange } from '../state/exchange';
-import { betName, isOver, nameOf, sideName } from '../text/market-words';
+import { betName, isOver, nameOf, sideName, answerOf } from '../text/market-words';
 import { dollars, shares, dollarsDown } from '../text/numbers';
 import { LOT } from '../ticket/order-draft';
 import { saleOf } from '../ticket/estimate';
-import { averageOdds } from '../text/odds';
+import { meaningOf, sharesName } from '../text/bet-words';
+import { boughtAt } from '../text/bought-at';
 
 function saleView(market: Market, outcome: Outcome, held: number): TemplateResult | string {
   if (!exchange.books.has(market.id)) return '';
@@ -32,12 +33,16 @@ function marketView(market: Market, hasOthers: boolean, sell: Sell): TemplateRes
       const [name, held] = [betName(market, outcome), Number(position![outcome])];
       const needsQuestion = hasOthers && name === sideName(market, outcome);
       const paid = Number(position!.yes) && Number(position!.no) ? null : position!.average_price;
+      const size = market.range ? sharesName(market, outcome, held) : `${shares(held)} ${name}`;
+      const meaning = meaningOf(market, outcome);
+      const pays = market.range ? msg(str`pays ${dollars(held)}`) : msg(str`pays ${dollars(held)} if ${name}`);
+      const facts = [paid && boughtAt(paid, market), market.proposal?.cancels ? answerOf(market) : pays];
       return html`<section class="panel bar ${outcome}">
         <p>
-          <b>${msg(str`You hold ${shares(held)} ${name}`)}</b
-          ><br />${needsQuestion ? html`${nameOf(market)}<br />` : ''}<small
-            >${paid ? `${msg(str`bought at ${averageOdds(paid)}`)} · ` : ''}${msg(str`pays ${dollars(held)} if ${name}`)}</small
+          <b>${msg(str`You hold ${size}`)}</b><br />${needsQuestion ? html`${nameOf(market)}<br />` : ''}<small
+            >${facts.filter(Boolean).join(' · ')}</small
           >
+          ${meaning && html`<br /><small>${meaning}</small>`}
         </p>
         ${
           isOver(market)

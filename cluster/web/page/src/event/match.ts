@@ -37,8 +37,16 @@ export function resultsOf(name: string, markets: CardMarket[]): MatchResult[] | 
   }));
 }
 
+/** "1 – 0": the score that has decided a market, or else the present one. */
+export function goalsOf(market: CardMarket, live?: Score): string {
+  const score = (isOver(market) && market.final_score) || live;
+  return score && score.home_score !== null && score.away_score !== null
+    ? `${score.home_score} – ${score.away_score}`
+    : '';
+}
+
 export function statusView(market: CardMarket, score?: Score): TemplateResult | string {
-  if (score?.status === 'finished') return msg('Final');
+  if (score?.status === 'finished' || (isOver(market) && market.final_score)) return msg('Final');
   if (isOver(market)) return msg('Closed');
   if (score && now() > score.stale_at) return msg(str`As of ${shortTime(score.time)}`);
   if (score?.status === 'suspended') return msg('Interrupted');
@@ -59,12 +67,11 @@ export function scoreboard({ id }: Card, results: MatchResult[]): TemplateResult
     html`<p class="team ${look}">
       <span class="picture" aria-hidden="true">${initialOf(name)}</span><bdi>${name}</bdi>
     </p>`;
-  const hasGoals = score && score.home_score !== null && score.away_score !== null;
   const isOld = score && score.status !== 'finished' && now() > score.stale_at;
   return html`<div class="scoreboard" role="group" aria-label=${msg('Score')}>
     ${team(home)}
     <p class="score" ?data-old=${isOld}>
-      <b class="live">${hasGoals ? `${score.home_score} – ${score.away_score}` : 'v'}</b>
+      <b class="live">${goalsOf(home.market, score) || 'v'}</b>
       <span>${statusView(home.market, score)}</span>
     </p>
     ${team(away)}

@@ -4,9 +4,10 @@ import { customElement } from 'lit/decorators.js';
 import '../parts/share';
 import { redraw, redrawNow, View } from '../parts/view';
 import { exchange } from '../state/exchange';
-import { fullNameOf, parlayResult, payoutWords, winWords } from '../text/market-words';
+import { fullNameOf, parlayResult, payoutWords, winWords, winnerOf } from '../text/market-words';
 import { legsView } from '../text/result-words';
 import { hasUnseenResults, isCancellationShown, noteShown } from './last-visit';
+import { meaningOf } from '../text/bet-words';
 
 export interface Payout {
   /** Or the number of a parlay. */
@@ -40,6 +41,8 @@ function payoutView(payout: Payout): TemplateResult {
   const market = isParlay ? undefined : exchange.markets.get(id);
   const title = isParlay ? wonParlays.has(id) && msg('You won your parlay') : winWords(amount, market);
   const path = market ? `/events/${market.event}?market=${market.id}` : '/portfolio';
+  const winner = market && winnerOf(market.result);
+  const reason = winner && meaningOf(market, winner);
   const dismiss = (): void => {
     noteShown(id);
     payouts = payouts.filter((other) => other !== payout);
@@ -49,10 +52,10 @@ function payoutView(payout: Payout): TemplateResult {
     <div>
       ${title ? html`<p class="title">${title}</p>` : ''}
       <p><b>${isParlay ? parlayResult(amount) : payoutWords(amount)}</b></p>
-      ${isParlay ? legsView(id) : ''}
+      ${isParlay ? legsView(id) : reason && html`<p>${reason}</p>`}
       <p class="links">
         <a href=${path}>${market ? fullNameOf(market) : isParlay ? msg('Your parlays') : msg('Your portfolio')}</a>
-        ${title && market ? html`<share-button .name=${fullNameOf(market)} .path=${path}></share-button>` : ''}
+        ${title && market ? html`<share-button .name=${fullNameOf(market)} .path=${path} .embedded=${market.line || market.range ? market.id : 0}></share-button>` : ''}
       </p>
     </div>
     <button class="close" aria-label=${msg('Dismiss')} @click=${dismiss}>✕</button>

@@ -3,6 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { ActingView } from '../parts/acting-view';
 import { askFirst } from '../parts/confirmation';
+import '../account/name-form';
 import './invitation-panel';
 import { get } from '../state/api';
 import type { List } from '../state/contract';
@@ -56,6 +57,7 @@ export class MembersPage extends View {
         <h1>Members</h1>
         <a href="/moderate">Run questions</a>
       </div>
+      <name-form .label=${'Your name, which members see beside your actions and on the leaderboard'}></name-form>
       <input
         type="search"
         aria-label="Find a member"

@@ -10,11 +10,13 @@ import type { AccountEvent, Schemas } from '../state/contract';
 import { exchange, RECORDED_MS } from '../state/exchange';
 import { scoreOf } from '../state/live-prices';
 import { withJitter } from '../state/overload';
-import { dollars, shortTime, bareDown, dollarsDown } from '../text/numbers';
+import { dollars, shortTime, bareDown, dollarsDown, gain } from '../text/numbers';
 import { now } from '../state/clock';
 import { answerView, isSending, requestOf, send } from './requests';
 import { learnMarkets, marketOf, pickName } from './words';
 import { odds } from '../text/odds';
+import { goalsOf } from '../event/match';
+import { meaningOf } from '../text/bet-words';
 
 type Parlay = Schemas['Parlay'];
 
@@ -128,7 +130,10 @@ export class OwnParlays extends ActingView {
         </h3>
         ${isOpen ? html`<small>${shortTime(one.placed_at)}</small>` : stateView(one.state)}
       </header>
-      <small>${msg('Combined odds')} ${odds(one.price)}</small>
+      <small
+        >${msg('Combined odds')}
+        ${odds(one.price)}${isOpen ? '' : ` · ${msg('Profit')} ${gain(Number(one.returned) - Number(one.stake)).text}`}</small
+      >
       <ul class="legs">
         ${one.legs.map((leg) => legView(leg, isOpen))}
       </ul>
@@ -179,13 +184,13 @@ const stateView = (name: string): TemplateResult => html`<b class=${STATES[name]
 
 function legView(leg: Parlay['legs'][number], isOpen: boolean): TemplateResult {
   const market = marketOf(leg);
-  const score = market && scoreOf(market.event);
-  const goals = score && score.home_score !== null && `${score.home_score} – ${score.away_score}`;
+  const goals = market && goalsOf(market, scoreOf(market.match_event ?? market.event));
   const detail = goals || (isOpen && leg.state === 'open' && market?.starts_at && shortTime(market.starts_at));
   return html`<li>
     <p>
       <b>${pickName(leg)}</b> ${odds(leg.price)}
       <small>${market && html`<a href="/events/${market.event}">${market.event_name}</a>`}</small>
+      ${market?.line ? html`<small>${meaningOf(market, leg.outcome)}</small>` : ''}
     </p>
     <p>${isOpen || leg.state !== 'open' ? stateView(leg.state) : ''}<small>${detail || ''}</small></p>
   </li>`;

@@ -22,6 +22,7 @@ export class EmbedDialog extends View {
   /** Of an event or a series. */
   path = '';
   name = '';
+  market = 0;
   @state() private copied = '';
   readonly #referral = new Loading(ownReferral);
 
@@ -32,7 +33,13 @@ export class EmbedDialog extends View {
 
   #address(form: 'embed' | 'overlay', referral: string): string {
     const address = new URL(`/${form}${this.path}`, location.origin);
-    address.search = String(new URLSearchParams({ lang: language, ...(referral && { ref: referral }) }));
+    address.search = String(
+      new URLSearchParams({
+        ...(this.market && { market: String(this.market) }),
+        lang: language,
+        ...(referral && { ref: referral }),
+      }),
+    );
     return address.href;
   }
 
@@ -72,5 +79,5 @@ export class EmbedDialog extends View {
   }
 }
 
-export const offerEmbeds = (path: string, name: string): void =>
-  document.body.append(Object.assign(new EmbedDialog(), { path, name }));
+export const offerEmbeds = (path: string, name: string, market: number): void =>
+  document.body.append(Object.assign(new EmbedDialog(), { path, name, market }));

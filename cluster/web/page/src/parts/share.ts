@@ -13,6 +13,8 @@ const EMBEDDABLE = /^\/(events|series)\//;
 export class ShareButton extends View {
   @property({ attribute: false }) path = '';
   @property({ attribute: false }) name = '';
+  /** The market that an embed shows alone, such as a line; 0 for the whole event. */
+  @property({ attribute: false }) embedded = 0;
   @state() private outcome: '' | 'copied' | 'shown' = '';
 
   readonly #share = async (): Promise<void> => {
@@ -35,7 +37,7 @@ export class ShareButton extends View {
 
   readonly #embed = (): void =>
     void onDemand(import('./embed-dialog')).then(
-      ({ offerEmbeds }) => offerEmbeds(this.path, this.name),
+      ({ offerEmbeds }) => offerEmbeds(this.path, this.name, this.embedded),
       () => undefined, // the page offers a reload
     );
 

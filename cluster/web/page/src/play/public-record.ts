@@ -1,4 +1,4 @@
-// What members can check about moderators: the history of a question, and all gifts. Only play money loads this file.
+// What members can check about moderators: who they are, a question's history, gifts and bans. Only play money loads this file.
 import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
@@ -11,6 +11,8 @@ import { PagedList } from '../parts/paged-list';
 import { View } from '../parts/view';
 import { isInUse } from '../state/attention';
 import { withMarkup } from '../text/language';
+import { Loading } from '../parts/loading';
+import type { AnswerTo } from '../state/answers';
 
 type Action = Schemas['QuestionAction'];
 const RELOAD_MS = 10_000;
@@ -108,12 +110,58 @@ export class QuestionHistory extends View {
 @customElement('gift-list')
 export class GiftList extends View {
   readonly #gifts = new PagedList<Schemas['Gift']>((query) => get(`/v1/play/gifts?${query}`));
+  readonly #bans = new PagedList<AnswerTo<'get', '/v1/play/bans'>['data'][number]>((query) =>
+    get(`/v1/play/bans?${query}`),
+  );
+  readonly #moderators = new Loading(() => get('/v1/play/moderators'));
 
   protected override firstUpdated(): void {
     this.#gifts.load();
+    this.#bans.load();
+    void this.#moderators.start();
   }
 
-  protected override render(): TemplateResult | string {
+  protected override render(): TemplateResult {
+    return html`${this.#moderatorList()}${this.#giftList()}${this.#banList()}`;
+  }
+
+  #moderatorList(): TemplateResult | string {
+    if (this.#moderators.value?.data.length === 0) return '';
+    return html`<section>
+      <h2>${msg('Moderators')}</h2>
+      ${this.#moderators.show(
+        ({ data }) =>
+          html`<ul class="record">
+            ${data.map(
+              ({ account, name, role }) =>
+                html`<li>
+                  <p>
+                    <bdi>${name ?? personName(`account ${account}`)}</bdi
+                    >${role === 'founder' ? ` · ${msg('the founder')}` : ''}
+                  </p>
+                </li>`,
+            )}
+          </ul>`,
+        1,
+      )}
+    </section>`;
+  }
+
+  #banList(): TemplateResult | string {
+    if (this.#bans.isEmpty) return '';
+    return html`<section>
+      <h2>${msg('Bans')}</h2>
+      ${this.#bans.show(({ time, by, member, action }) => {
+        const [who, whom] = [by, member].map((one) => html`<bdi>${personName(one)}</bdi>`);
+        return html`<li>
+          <p>${withMarkup(action === 'ban' ? str`${who} banned ${whom}` : str`${who} lifted the ban of ${whom}`)}</p>
+          <small>${shortTime(time)}</small>
+        </li>`;
+      })}
+    </section>`;
+  }
+
+  #giftList(): TemplateResult | string {
     if (this.#gifts.isEmpty) return '';
     return html`<section>
       <h2>${msg('Gifts from moderators')}</h2>

@@ -11,6 +11,7 @@ import { largestFeeEach } from '../ticket/order-draft';
 import { View } from '../parts/view';
 import { bars } from '../parts/loading';
 import { withMarkup } from '../text/language';
+import { onDemand } from '../parts/on-demand';
 
 /** 200 YES, in the colour of its side. */
 export const sharesView = (market: Market | undefined, outcome: Outcome, count: string | number): TemplateResult =>
@@ -24,6 +25,12 @@ export const marketLink = (market: Market | undefined): TemplateResult | string 
 
 const largestFeeOf = ({ side, remaining, price }: OpenOrder, market?: Market): number =>
   market && side === 'buy' ? Number(remaining) * largestFeeEach(market, Number(price)) : 0;
+
+const change = (order: OpenOrder, market: Market): void =>
+  void onDemand(import('./order-change')).then(
+    ({ offerChange }) => offerChange(order, market),
+    () => undefined, // the page offers a reload
+  );
 
 /** The account's orders that wait in the book, each with a button that cancels it. */
 @customElement('open-orders')
@@ -83,6 +90,7 @@ export class OpenOrders extends View {
         ${place}
         ${Number(order.filled) ? html`<small>${msg(str`${shares(order.filled)} filled, ${shares(order.remaining)} left`)}</small>` : ''}
         ${largestFee ? html`<small>${msg(str`with a fee of up to ${fee(largestFee)}`)}</small>` : ''}
+        ${market && !this.only ? html`<button type="button" class="plain link" @click=${() => change(order, market)}>${msg('Edit')}</button>` : ''}
       </td>
       <td>
         ${order.side === 'buy' ? dollars(Number(order.remaining) * Number(order.price) + largestFee) : `${shares(order.remaining)} ${sideName(market, order.outcome)}`}

@@ -22,11 +22,12 @@ import { isInUse } from '../state/attention';
 import { withJitter } from '../state/overload';
 import { holdings, positionsView } from './positions';
 import { recall, remember } from '../frame/history';
+import { loadRecord } from '../state/record';
 
 type Portfolio = Schemas['Portfolio'];
 type Tab = 'positions' | 'orders' | 'history';
 
-const WITHOUT_MONEY = ['order_opened', 'order_changed', 'order_closed', 'order_waiting', 'delay_ended'];
+const NOT_RECORDED = ['order_opened', 'order_changed', 'order_waiting', 'delay_ended'];
 const VALUES_MS = 5_000; // the account's stream reports neither prices nor what agents do
 
 let activity: typeof import('./activity');
@@ -35,7 +36,7 @@ const loadActivity = async (): Promise<unknown> => (activity = await onDemand(im
 
 /** The first page of the history, or a list with one more page. */
 async function loadRows(before: List<Activity> | null): Promise<List<Activity>> {
-  const page = await get(`/v1/activity?${before ? `cursor=${encodeURIComponent(before.next_cursor!)}` : ''}`);
+  const page = await loadRecord(before?.next_cursor ?? null);
   return { ...page, data: [...(before?.data ?? []), ...page.data] };
 }
 
@@ -54,7 +55,7 @@ export class PortfolioPage extends View {
   #timer?: ReturnType<typeof setTimeout>;
   #hasLaterNews = false; // which the history may still lack when the timer ends
   readonly #heard = ({ kind }: { kind: string }): void => {
-    if (WITHOUT_MONEY.includes(kind)) return;
+    if (NOT_RECORDED.includes(kind)) return;
     if (this.#timer) this.#hasLaterNews = true;
     else this.#readSoon();
   };

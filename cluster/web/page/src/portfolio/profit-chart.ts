@@ -72,7 +72,8 @@ export class ProfitChart extends View {
       </div>
       ${
         data.length > 1
-          ? html`<price-chart .scale=${MONEY} .lines=${[{ name: msg('Profit'), chosen: true, points }]}></price-chart>`
+          ? html`<price-chart .scale=${MONEY} .lines=${[{ name: msg('Profit'), chosen: true, points }]}></price-chart>
+              <small>${msg('Unlike “Profit” above, this leaves out the shares that you still hold.')}</small>`
           : html`<small>${msg('Profit counts here when you sell shares or they are paid out.')}</small>`
       }`;
   }

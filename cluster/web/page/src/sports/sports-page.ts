@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { linesView } from '../event/lines';
-import { type MatchResult, resultsOf, statusView } from '../event/match';
+import { type MatchResult, resultsOf, statusView, goalsOf } from '../event/match';
 import { changeParameters, entitle, eventPath, parameter, parts } from '../frame/routes';
 import { CardList, type Cards } from '../front/card-list';
 import { isSending } from '../parlay/requests';
@@ -166,7 +166,7 @@ export class SportsPage extends View {
     const picks = picksOf(card);
     const hasBegun = startOf(card) <= now();
     const score = hasBegun ? scoreOf(card.id) : undefined;
-    const goals = score && score.home_score !== null && `${score.home_score} – ${score.away_score}`;
+    const goals = goalsOf(picks[0]!.market, score);
     if (!hasBegun && startOf(card) < now() + LOOK_MS) redrawSoon(1_000);
     const pick = ({ name, market, outcome, look }: MatchResult): TemplateResult => {
       const leg = { market: market.id, outcome };

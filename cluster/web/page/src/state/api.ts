@@ -62,13 +62,14 @@ async function request<T>(
   body?: object,
   key = newKey(),
   tappedAt = elapsed(),
+  agent = 0,
 ): Promise<T> {
   const isCancel = method === 'DELETE' && path.startsWith('/v1/orders');
   if (isCancel && path === '/v1/orders') cancelledAllAt = elapsed();
   for (let tries = 1; ; tries++) {
     const usedToken = token;
     try {
-      return await requestOnce<T>(method, path, body, key, tappedAt + WRITE_LASTS_MS - elapsed());
+      return await requestOnce<T>(method, path, body, key, tappedAt + WRITE_LASTS_MS - elapsed(), agent);
     } catch (error) {
       if (!(error instanceof Failure) || tries === MOST_TRIES) throw error;
       // Another tab may have logged in again.
@@ -101,6 +102,7 @@ async function requestOnce<T>(
   body: object | undefined,
   key: string,
   leftMs: number,
+  agent: number,
 ): Promise<T> {
   const writes = method !== 'GET';
   const headers = new Headers({ Accept: 'application/json' });
@@ -111,6 +113,7 @@ async function requestOnce<T>(
     headers.set('X-CSRF-Token', token);
     headers.set('Idempotency-Key', key);
   }
+  if (agent) headers.set('X-Agent', String(agent));
   if (body) headers.set('Content-Type', 'application/json');
   const lost = writes ? 'unknown' : 'refused';
   let response: Response;
@@ -193,6 +196,12 @@ export const post = <A extends string>(
   key?: string,
   tappedAt?: number,
 ): Promise<AnswerTo<'post', A>> => request('POST', path, body, key, tappedAt);
+/** Acts as the agent in a slot, with its cash and shares. */
+export const postAs = <A extends string>(
+  agent: number,
+  path: Known<'post', A>,
+  body: object,
+): Promise<AnswerTo<'post', A>> => request('POST', path, body, undefined, undefined, agent);
 export const put = <A extends string>(path: Known<'put', A>, body: object): Promise<AnswerTo<'put', A>> =>
   request('PUT', path, body);
 export const patch = <A extends string>(path: Known<'patch', A>, body: object): Promise<AnswerTo<'patch', A>> =>

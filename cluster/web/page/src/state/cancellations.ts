@@ -36,6 +36,8 @@ export function paymentsOf(cancellations: Cancellation[], entries: Activity[]): 
     const { due, time } = cancellation;
     const later = oldestFirst.filter(
       (entry) =>
+        !entry.agent &&
+        !entry.reason &&
         entry.kind === (due > 0 ? 'deposit' : 'withdrawal') &&
         entry.time > time - CLOCKS_DIFFER_MS &&
         entry.time < time + LATE_PAYING_MS &&

@@ -1,5 +1,5 @@
 // What the page knows of the exchange. The stream keeps it current, and every change renders the page again.
-import { ascending, checkLoginWith, get, getShared, post, proveOriginWith } from './api';
+import { ascending, checkLoginWith, get, getShared, post, proveOriginWith, Failure } from './api';
 import { elapsed, sleep } from './clock';
 import type {
   AccountEvent,
@@ -15,6 +15,7 @@ import type {
   Session,
   Status,
   Trade,
+  List,
 } from './contract';
 import { isOutdated } from '../text/market-words';
 import { usePlayCurrency } from '../text/numbers';
@@ -51,6 +52,7 @@ export class Book {
 const BOOK_KEPT_MS = 1_000;
 const SHOWN_TRADES = 50;
 const MARKETS_AT_ONCE = 500;
+const OWN_MARKETS_AT_ONCE = 100;
 export const RECORDED_MS = 2_000; // the history has an event a moment after the stream
 export const RELOAD_MS = 3_000;
 
@@ -75,6 +77,8 @@ class Exchange {
   readonly listeners = new Set<(event: AccountEvent) => void>();
   #leaveAccount?: () => void;
   #checking?: Promise<void>;
+  /** A closed group shows a banned member only the markets of their own bets. */
+  #isBanned = false;
 
   /** Tries until it works. A reload without a signal would end on the browser's error page. */
   async start(): Promise<void> {
@@ -126,6 +130,7 @@ class Exchange {
     proveOriginWith(session.csrf_token ?? '');
     if (other) {
       this.#leaveAccount?.();
+      this.#isBanned = false;
       this.balances = undefined;
       this.positions = [];
       this.orders = [];
@@ -208,11 +213,20 @@ class Exchange {
     for (const id of wanted) this.#askAgainAt.set(id, elapsed() + RELOAD_MS);
     setTimeout(redraw, RELOAD_MS + 1); // pages ask again when they render
     while (wanted.length) {
-      const ids = ascending(wanted.splice(0, MARKETS_AT_ONCE));
-      const { data } = await getShared(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`, 1);
+      const ids = ascending(wanted.splice(0, this.#isBanned ? OWN_MARKETS_AT_ONCE : MARKETS_AT_ONCE));
+      const { data } = await (this.#isBanned ? get(`/v1/past-bets/markets?ids=${ids}`) : this.#publicMarkets(ids));
       for (const market of data) this.markets.set(market.id, market);
       for (const id of ids) this.unknownMarkets[this.markets.has(id) ? 'delete' : 'add'](id);
       redraw();
+    }
+  }
+
+  async #publicMarkets(ids: number[]): Promise<List<Market>> {
+    try {
+      return await getShared(`/v1/markets?ids=${ids}&limit=${MARKETS_AT_ONCE}`, 1);
+    } catch (error) {
+      this.#isBanned = error instanceof Failure && error.code === 'members_only' && Boolean(this.session?.account);
+      throw error; // pages ask again
     }
   }
 

@@ -39,6 +39,20 @@ export function lineCondition(line: Line, outcome: Outcome): string {
     : msg(str`You win unless the final score has ${other} ahead by ${least} or more.`);
 }
 
+/** The same after the result. */
+export function lineNeed(line: Line, outcome: Outcome): string {
+  const [team, other, lead] = sideOf(line, outcome);
+  const least = Math.ceil(Math.abs(lead));
+  if (line.kind === 'map') return msg(str`You needed ${team} to win map ${line.number}.`);
+  if (line.kind === 'total')
+    return outcome === 'yes'
+      ? msg(str`You needed both scores to add up to ${least} or more.`)
+      : msg(str`You needed both scores to add up to ${least - 1} or less.`);
+  return lead < 0
+    ? msg(str`You needed ${team} to win by ${least} or more.`)
+    : msg(str`You needed ${other} not to win by ${least} or more.`);
+}
+
 export function rangeName({ low, high }: Schemas['ValueRange']): string {
   if (low === null) return msg(str`Below ${figure(high!)}`);
   return high === null ? msg(str`${figure(low)} or more`) : msg(str`${figure(low)} to ${figure(high)}`);

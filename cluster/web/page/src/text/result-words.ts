@@ -6,7 +6,8 @@ import type { Market } from '../state/contract';
 import { exchange } from '../state/exchange';
 import { pastBetOf } from '../state/past-bets';
 import { betName, fullNameOf, isCancelled, nameOf, winnerOf } from './market-words';
-import { dollars, dollarsDown } from './numbers';
+import { dollars, dollarsDown, gain } from './numbers';
+import { meaningOf, finalWords } from './bet-words';
 
 const HALF_A_CENT = 0.005;
 const LEG_SIGNS: Record<string, string> = { won: '✓ ', lost: '✕ ' };
@@ -38,6 +39,16 @@ export function ownResultWords(market: Market): string {
   return winnerOf(market.result) && !isCancelled(market)
     ? msg(str`Your ${stake} on ${name} won ${paid}.`)
     : msg(str`Your ${stake} on ${name} paid ${paid}.`);
+}
+
+/** "Stake $10.00 · Profit +$5.10" */
+export const stakeAndProfit = (stake: string, profit: string | number): string =>
+  `${msg('Stake')} ${dollars(stake)} · ${msg('Profit')} ${gain(profit).text}`;
+
+/** Why the user's bet in a market has won or lost. If no shares were held at the result, it has only the final figure. */
+export function ownReasonWords(market: Market): string {
+  const payout = pastBetOf(market.id)?.payout;
+  return payout ? meaningOf(market, Number(payout.yes) >= Number(payout.no) ? 'yes' : 'no') : finalWords(market);
 }
 
 /** What the cancellation of some markets has done for the user, in one or two sentences. */

@@ -8,6 +8,7 @@ import { type Draft, feeEach, largestFeeEach, LOT } from './order-draft';
 import { oppositeShares } from './own-shares';
 import { withMarkup } from '../text/language';
 import { averageOdds, limitOdds } from '../text/odds';
+import { sharesName } from '../text/bet-words';
 
 const WIDE_TOLERANCE = 0.1;
 /** Any other end of a taker delay is a cancel. */
@@ -126,7 +127,7 @@ export function accepted(
     const paid = pairs
       ? `${cost} ${msg(str`That sold your ${sold}, and ${dollars(pairs)} went into your cash.`)}`
       : cost;
-    const [buys, whole] = [order.side === 'buy', `${shares(placed.filled)} ${name}`];
+    const [buys, whole] = [order.side === 'buy', sharesName(market, order.outcome, placed.filled)];
     // Without a total, no share has cost more than the worst price.
     const each = Number(order.price) + feeEach(market, Number(order.price));
     const unspent = Number(order.spend ?? 0) - Number(placed.total ?? Number(placed.filled) * each);
@@ -150,7 +151,7 @@ export function accepted(
         'This happens if the market closes or pauses, or a match starts. Nothing was traded and no money moved.',
       ),
     };
-  const waiting = `${shares(rest)} ${name}`;
+  const waiting = sharesName(market, order.outcome, rest);
   if (waits)
     return {
       title: `✓ ${msg('Your order is in the book')}`,

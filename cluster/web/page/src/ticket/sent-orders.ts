@@ -15,6 +15,7 @@ import { listIn, storedInTab } from '../state/storage';
 import { shieldLastTap } from '../parts/double-tap';
 import { redrawNow } from '../parts/view';
 import { withJitter } from '../state/overload';
+import { noteTold, takenKey } from '../state/unseen';
 
 export interface Report {
   title: string;
@@ -85,8 +86,10 @@ function note(sent: SentOrder, state: SentOrder['state'], report?: Report): void
   save();
 }
 
-const noteAnswer = (sent: SentOrder, placed: PlacedOrder): void =>
+function noteAnswer(sent: SentOrder, placed: PlacedOrder): void {
+  noteTold(...[sent.first ?? placed, placed].map(({ order_id: order }) => takenKey(order)));
   note(sent, 'done', accepted(sent, together(sent.first, placed)));
+}
 
 /** If only the remainder has failed, the first answer is the result. */
 const noteFailure = (sent: SentOrder, report: Report): void =>

@@ -17,9 +17,9 @@ import { hasRealMoney } from '../wallet/wallet';
 import { translatable } from '../text/translatable';
 import { language, withMarkup } from '../text/language';
 import { live } from 'lit/directives/live.js';
-import { lineCondition } from '../text/line-words';
 import { limitOdds, odds } from '../text/odds';
 import '../portfolio/open-orders';
+import { conditionOf } from '../text/bet-words';
 
 export type Entered = Partial<Pick<Draft, 'kind' | 'unit' | 'amount' | 'price'>>;
 type Enter = (changes: Entered) => void;
@@ -34,6 +34,7 @@ export function sidesField(
   choose: (market: number, outcome: Outcome) => void,
 ): TemplateResult {
   const hasPrices = isDetailed || side === 'sell';
+  const condition = market.up_or_down ? '' : conditionOf(market, outcome); // the price to beat stands above
   const choices =
     results?.length === 3 && outcome === 'yes' && !hasPrices
       ? results
@@ -55,7 +56,7 @@ export function sidesField(
           >`,
       )}
     </fieldset>
-    ${market.line && side === 'buy' ? html`<p class="soft condition">${lineCondition(market.line, outcome)}</p>` : ''}`;
+    ${condition && side === 'buy' ? html`<p class="soft condition">${condition}</p>` : ''}`;
 }
 
 /** The usual amounts, and the most that is possible. Without `most`, that is not known. */
