@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, expect
 from tests.cluster.services.play.test_page import (
     SIGN_UP,
     NewPhone,
+    admit,
     chromium,
     exchange,
     new_phone,
@@ -170,3 +171,27 @@ def test_second_tap_does_nothing_in_the_dialog_that_the_first_has_opened(
     page.goto("/leaderboard")
     expect(page.locator("gift-list li", has_text="Frida")).to_contain_text("the founder")
     look_in_two_languages(page, "moderators")
+
+
+def test_invited_member_is_told_so_and_keeps_the_names_of_their_bets_when_banned(
+    exchange: PlayExchange, new_phone: NewPhone
+) -> None:
+    admit(exchange, everybody=False)
+    phone, link = new_phone(), on_localhost(play(exchange, "invite")["links"][0])
+    page = phone.page
+    page.goto(link)
+    expect(page.get_by_text("You are invited.")).to_be_visible()
+    phone.join(link)
+    phone.bet_as_member()
+    page.get_by_label("Your name").fill("Maximiliana Albuquerque")
+    phone.tap("Save")
+    expect(page.get_by_text("You are on the leaderboard")).to_be_visible()
+    page.goto("/leaderboard")
+    look_in_two_languages(page, "leaders")
+
+    play(exchange, "ban", str(phone.get("/v1/session")["account"]))
+    soon(lambda: phone.get("/v1/events").get("code") == "members_only")
+    page.goto("/portfolio")
+
+    expect(page.get_by_role("row", name="Will it snow on Friday?")).to_be_visible()
+    admit(exchange, everybody=True)
