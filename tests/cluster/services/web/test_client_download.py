@@ -54,7 +54,9 @@ def test_client_from_the_site_places_an_order(venue: Venue, tmp_path: Path) -> N
     ]
     done = subprocess.run(words, cwd=tmp_path, capture_output=True, text=True, check=False)
 
-    assert done.stdout.split() == ["accepted", str(tmp_path / "quorumbook/__init__.py")], done.stderr
+    assert done.stdout.split() == ["accepted", str(tmp_path / "quorumbook/__init__.py")], (
+        done.stderr
+    )
     assert not (tmp_path / "quorumbook/cluster").exists()
     assert "Apache License" in (tmp_path / "quorumbook/LICENSE").read_text()
 

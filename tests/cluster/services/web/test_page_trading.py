@@ -227,7 +227,7 @@ def test_up_or_down_shows_the_price_and_keeps_its_countdown_in_the_sheet(phone: 
     page.get_by_role("button", name="Close").click()
 
     publish("97000", 600)  # From before the period, as after an outage of the resolvers.
-    expect(period).to_contain_text(re.compile(r"At .*\d:\d\d.*97,000\s+Ends in", re.DOTALL))
+    expect(period).to_contain_text(re.compile(r"At .*\d:\d\d.*97,000\.00\s+Ends in", re.DOTALL))
     page.get_by_role("link", name="Portfolio").click()
     expect(page.get_by_role("row", name="200 Down")).to_be_visible()
 

@@ -30,6 +30,7 @@ import {
   titleOf,
   tradedIn,
   nameOf,
+  buyLabel,
 } from '../text/market-words';
 import { type MatchResult, resultsOf, scoreboard } from './match';
 import { moderatorActions, questionHistory } from '../moderator/moderator-parts';
@@ -370,7 +371,7 @@ export class EventPage extends View {
               (outcome) =>
                 html`<button
                   class="button ${outcome}"
-                  aria-label=${msg(str`Buy ${sideName(undefined, outcome)} of ${nameOf(market)}`)}
+                  aria-label=${buyLabel(market, outcome)}
                   @click=${() => this.#trade(market.id, outcome, 'buy')}
                 >
                   ${sideName(undefined, outcome)} <b class="live">${priceText(market, outcome)}</b>

@@ -3,7 +3,7 @@ import { msg, str } from '@lit/localize';
 import { html, type TemplateResult } from 'lit';
 import type { Market, Outcome } from '../state/contract';
 import { livePriceOf, liveFigure } from '../state/live-prices';
-import { answerOf, isOver, nameOf, priceText, sideName, liveChance, hasOffers } from '../text/market-words';
+import { answerOf, isOver, nameOf, priceText, sideName, liveChance, hasOffers, buyLabel } from '../text/market-words';
 import { chance, figure } from '../text/numbers';
 import { priceLabel } from './series';
 
@@ -29,7 +29,7 @@ export function ladderView(markets: Market[], { chosen, choose, buy }: Actions):
   const button = (market: Market, outcome: Outcome): TemplateResult =>
     html`<button
       class="button ${outcome}"
-      aria-label=${msg(str`Buy ${sideName(undefined, outcome)} of ${nameOf(market)}`)}
+      aria-label=${buyLabel(market, outcome)}
       @click=${() => buy(market.id, outcome)}
     >
       <span>${sideName(undefined, outcome)}</span> <b class="live">${priceText(market, outcome)}</b>

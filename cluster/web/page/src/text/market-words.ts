@@ -126,6 +126,12 @@ export function priceText(market: CardMarket, outcome: Outcome): string {
   return chance(outcome === 'yes' ? yes : 1 - yes);
 }
 
+/** The name of a button in a list of answers. It ends with the button's own text, which voice control looks for. */
+export function buyLabel(market: CardMarket, outcome: Outcome): string {
+  const side = sideName(undefined, outcome);
+  return `${msg(str`Buy ${side} of ${nameOf(market)}`)}: ${side} ${priceText(market, outcome)}`;
+}
+
 /** The chance of YES: the last price, as far as present offers agree with it, or their middle before the first trade. */
 export function chanceOf({
   last_price: last,
