@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-6YTSJDNQ.js";import"./chunk-VWXMN6VU.js";import"./chunk-IVD5BUGN.js";import"./chunk-3F7Z6WTU.js";import"./chunk-XUZFRRU7.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
