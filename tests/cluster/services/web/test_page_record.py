@@ -140,14 +140,14 @@ def test_lines_beside_a_new_key_place_an_order(phone: Visitor) -> None:
 def test_bets_on_several_answers_get_one_notice_which_names_the_win(phone: Visitor) -> None:
     page, match = phone.page, Match(phone.venue, "Graz v Linz")
     for market in (match.home, match.draw, match.away):
-        offer(match.maker, market, "no", "0.6")
+        offer(phone.venue.trader(), market, "no", "0.6")
         page.goto(f"/events/{match.event}?market={market}&side=yes&amount=4")
         page.get_by_role("button", name="for $4.00").click()
         expect(page.get_by_role("heading", name="✓ Bought")).to_be_visible()
     page.get_by_role("button", name="Close").click()
 
     match.close()
-    operate(phone.venue, lambda admin: admin.resolve_market(match.away, 10_000))
+    operate(phone.venue, lambda admin: admin.resolve_event(match.event, match.away))
 
     notice = page.locator(".notices .panel")
     expect(notice).to_contain_text([re.compile("You won with Away.*did not win: 2", re.DOTALL)])
