@@ -16,7 +16,7 @@ from quorumbook.node.domain.terms import BUY_NO, BUY_YES, SELL_YES
 from quorumbook.node.domain.units import PRICE_SCALE
 
 MERGE_PART: Final = 1 << 20
-"""The `part` of an entry about pairs that became cash by themselves after an event."""
+"""The first `part` of the entries about pairs that became cash by themselves after an event."""
 
 
 class Balance:
@@ -243,12 +243,15 @@ class Accounting:
         """
         if not self._pairs:
             return
+        merges: dict[Event, int] = {}  # A conversion makes pairs in several markets.
         for key, event in self._pairs.items():
             position = self.position(*key)
             yes = position.yes - self._offered.get((key, True), 0)
             pairs = min(yes, position.no - self._offered.get((key, False), 0))
             if pairs > 0:
-                self.merge(event, *key, pairs, MERGE_PART)
+                earlier = merges.get(event, 0)
+                merges[event] = earlier + 1
+                self.merge(event, *key, pairs, MERGE_PART + earlier)
         self._pairs.clear()
 
     def _enter(
