@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from './errors.js';
-import { JoinedOrders, ORDERS_PATH } from './joined.js';
+import { orderedOf } from './ordered-commands.js';
+import { OrderedLine } from './ordered-line.js';
+import { writeInOrder } from './ordered-writes.js';
 import { type ApiKey, sign } from './signing.js';
 import { Stream, type StreamOptions } from './stream.js';
 import type { Answer, Input, Item, ListPath, Method, Path, Schemas } from './types.js';
@@ -11,8 +13,10 @@ export interface ClientOptions {
   url: string;
   /** Without one, only public operations work. */
   key?: ApiKey;
-  /** How often a request is sent again after the status `refused` or `unknown`. Default: 2. */
+  /** How often a request over HTTP is sent again after the status `refused` or `unknown`. Default: 2. */
   retries?: number;
+  /** For how long an order, a change or a cancel is sent again. Default: 15,000, or 0 without `retries`. */
+  retryMs?: number;
   /** For each attempt. Default: 15,000. */
   timeoutMs?: number;
 }
@@ -23,23 +27,49 @@ interface Terms {
   body?: unknown;
   /** Of a write. By default each call has a new one. */
   idempotencyKey?: string;
+  /** Ends the call with the signal's reason. A write that has left may still run. */
+  signal?: AbortSignal;
 }
+
+type Options = Pick<Terms, 'idempotencyKey' | 'signal'>;
+type Cancel =
+  | `delete /v1/orders${'' | '/{order_id}' | '/by-client-id/{client_order_id}'}`
+  | 'post /v1/order-groups/{group}/trigger';
+
+/** `is_ordered` is false if a cancel had to go over HTTP. An earlier order without an answer can then still appear. */
+type Result<M extends Method, P extends Path<M>> = `${M} ${P & string}` extends Cancel
+  ? Answer<M, P> & { is_ordered: boolean }
+  : Answer<M, P>;
 
 /** The input can be left out if nothing in it is required. */
 type Arguments<M extends Method, P extends Path<M>> =
-  {} extends Input<M, P>
-    ? [input?: Input<M, P> & Pick<Terms, 'idempotencyKey'>]
-    : [input: Input<M, P> & Pick<Terms, 'idempotencyKey'>];
+  {} extends Input<M, P> ? [input?: Input<M, P> & Options] : [input: Input<M, P> & Options];
+
+interface HttpRequest {
+  method: string;
+  url: URL;
+  body?: string;
+  /** The idempotency key of a write. */
+  name?: string;
+  signal?: AbortSignal;
+}
 
 const PAUSE_MS = 250;
+/** How long the cancel of an event waits to learn which unsent orders it covers. */
+const LOOK_UP_MS = 1_000;
 
-/** The web API. Each method returns the answer, or throws an ApiError. */
+/**
+ * The web API. Each method returns the answer, or throws an ApiError.
+ *
+ * Orders, quotes, amendments, cancels and the commands of order groups go over one WebSocket, and take effect in the
+ * order of the calls. A cancel ends the earlier ones that it covers, and never a later one.
+ */
 export class Client {
   readonly #url: URL;
   readonly #key: ApiKey | undefined;
   readonly #retries: number;
   readonly #timeoutMs: number;
-  readonly #joined = new JoinedOrders((path, body, name) => this.#send('POST', new URL(path, this.#url), body, name));
+  readonly #line: OrderedLine;
 
   readonly get = this.#method('get');
   readonly post = this.#method('post');
@@ -47,7 +77,7 @@ export class Client {
   readonly patch = this.#method('patch');
   readonly delete = this.#method('delete');
 
-  constructor({ url, key, retries = 2, timeoutMs = 15_000 }: ClientOptions) {
+  constructor({ url, key, retries = 2, retryMs = retries ? 15_000 : 0, timeoutMs = 15_000 }: ClientOptions) {
     if (!/^https?:\/\/[^/?#@]+\/?$/.test(url))
       throw new TypeError('url is an address without a path, such as http://127.0.0.1:7500');
     if (key && !(key.id && key.secret)) throw new TypeError('key needs an id and a secret');
@@ -55,6 +85,12 @@ export class Client {
     this.#key = key;
     this.#retries = retries;
     this.#timeoutMs = timeoutMs;
+    this.#line = new OrderedLine({ server: this.#url, key, timeoutMs, retryMs });
+  }
+
+  /** Ends the connection for orders, and each call that waits for it. A program also ends without this. */
+  close(): void {
+    this.#line.close();
   }
 
   /** Yields the items of all pages of a list. */
@@ -69,7 +105,7 @@ export class Client {
     } while (cursor);
   }
 
-  /** Opens a WebSocket for channels and orders. */
+  /** Opens another WebSocket, for channels, and for orders that must end with it. */
   async stream(options: StreamOptions = {}): Promise<Stream> {
     for (let attempt = 0; ; attempt++) {
       try {
@@ -82,45 +118,55 @@ export class Client {
   }
 
   #method<M extends Method>(method: M) {
-    return <P extends Path<M>>(path: P, ...[input]: Arguments<M, P>): Promise<Answer<M, P>> =>
-      this.#request(method.toUpperCase(), path, (input ?? {}) as Terms) as Promise<Answer<M, P>>;
+    return <P extends Path<M>>(path: P, ...[input]: Arguments<M, P>): Promise<Result<M, P>> =>
+      this.#request(method.toUpperCase(), path, (input ?? {}) as Terms) as Promise<Result<M, P>>;
   }
 
   async #request(method: string, path: string, terms: Terms): Promise<unknown> {
+    const { signal } = terms;
+    signal?.throwIfAborted();
     const url = addressOf(this.#url, path, terms);
-    const body = terms.body === undefined ? undefined : JSON.stringify(terms.body);
+    const ordered = orderedOf(method, url, terms.body);
     const name = method === 'GET' ? undefined : (terms.idempotencyKey ?? randomUUID());
-    const isOrder = method === 'POST' && url.pathname + url.search === ORDERS_PATH;
-    const again = (): Promise<unknown> => this.#send(method, url, body, name);
-    const first = (): Promise<unknown> =>
-      isOrder && body && name ? this.#joined.send(body, name) : this.#joined.afterOrders(method, url.pathname, again);
+    const overHttp = (): Promise<unknown> => {
+      const body = terms.body === undefined ? undefined : JSON.stringify(terms.body);
+      return this.#withRetries({ method, url, body, name, signal });
+    };
+    if (!ordered || name === undefined) return overHttp();
+    const marketsOf = async (event: string): Promise<number[]> => {
+      const address = addressOf(this.#url, '/v1/events/{event}', { path: { event } });
+      const found = await this.#send({ method: 'GET', url: address, signal: AbortSignal.timeout(LOOK_UP_MS) });
+      return (found as Schemas['EventView']).markets.map(({ id }) => id);
+    };
+    return writeInOrder(this.#line, { ...ordered, key: name, signal, overHttp, marketsOf });
+  }
+
+  async #withRetries(request: HttpRequest): Promise<unknown> {
     let mayHaveRun = false;
     for (let attempt = 0; ; attempt++) {
       try {
-        return await (attempt ? again() : first());
+        return await this.#send(request);
       } catch (error) {
+        request.signal?.throwIfAborted();
         if (!(error instanceof ApiError)) throw error;
         if (error.status === 'rejected' || attempt >= this.#retries) {
-          // Only the engine's rejection of an order shows that an earlier attempt did nothing either.
           const { code, message } = error;
-          throw mayHaveRun && !(isOrder && error.isFromEngine)
-            ? new ApiError({ status: 'unknown', code, message }, name, error)
-            : error;
+          throw mayHaveRun ? new ApiError({ status: 'unknown', code, message }, request.name, error) : error;
         }
-        mayHaveRun ||= name !== undefined && error.status === 'unknown';
-        await pauseAfter(error, attempt);
+        mayHaveRun ||= request.name !== undefined && error.status === 'unknown';
+        await pauseAfter(error, attempt, request.signal);
       }
     }
   }
 
-  async #send(method: string, url: URL, body: string | undefined, name: string | undefined): Promise<unknown> {
+  async #send({ method, url, body, name, signal: own }: HttpRequest): Promise<unknown> {
     const headers = new Headers(this.#key && sign(this.#key, method, url, body, name));
     if (body) headers.set('Content-Type', 'application/json');
     if (name) headers.set('Idempotency-Key', name);
     const status = name ? 'unknown' : 'refused';
     let response: Response, text: string;
     try {
-      const signal = AbortSignal.timeout(this.#timeoutMs);
+      const signal = AbortSignal.any([AbortSignal.timeout(this.#timeoutMs), ...(own ? [own] : [])]);
       response = await fetch(url, { method, headers, body, signal, redirect: 'manual' });
       text = await response.text();
     } catch (cause) {
@@ -134,8 +180,9 @@ export class Client {
   }
 }
 
-function pauseAfter(error: ApiError, attempt: number): Promise<void> {
-  return sleep(Math.max(error.retryAfterMs, PAUSE_MS * 2 ** Math.min(attempt, 4)) * (1 + Math.random() / 2));
+async function pauseAfter(error: ApiError, attempt: number, signal?: AbortSignal): Promise<void> {
+  const pauseMs = Math.max(error.retryAfterMs, PAUSE_MS * 2 ** Math.min(attempt, 4)) * (1 + Math.random() / 2);
+  await sleep(pauseMs, undefined, { signal }).catch(() => signal?.throwIfAborted());
 }
 
 function addressOf(server: URL, template: string, { path, query }: Terms): URL {

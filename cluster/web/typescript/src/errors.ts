@@ -20,6 +20,7 @@ export class ApiError extends Error {
   readonly isFromEngine: boolean;
   /** Of a write. */
   readonly idempotencyKey: string | undefined;
+  readonly #problem: Schemas['ProblemAnswer'];
 
   constructor(problem: Schemas['ProblemAnswer'], idempotencyKey?: string, cause?: unknown) {
     super(problem.field ? `${problem.field}: ${problem.message}` : problem.message, cause ? { cause } : undefined);
@@ -29,5 +30,20 @@ export class ApiError extends Error {
     this.retryAfterMs = problem.retry_after_ms ?? 0;
     this.isFromEngine = Boolean(problem.log_index);
     this.idempotencyKey = idempotencyKey;
+    this.#problem = problem;
+  }
+
+  /** Returns the same error with another status, or for another call. */
+  as(status: Status, idempotencyKey?: string): ApiError {
+    return new ApiError({ ...this.#problem, status }, idempotencyKey, this.cause);
   }
 }
+
+/** Returns the error that an answer describes, if it does. */
+export function errorOf(answer: object): ApiError | undefined {
+  const isProblem = 'status' in answer && 'code' in answer && 'message' in answer;
+  return isProblem ? new ApiError(answer as Schemas['ProblemAnswer']) : undefined;
+}
+
+export const closedError = (): ApiError =>
+  new ApiError({ status: 'rejected', code: 'client_closed', message: 'the client is closed' });

@@ -16,6 +16,7 @@ from tests.support.web.public_clients.environment import needs_clients
 from tests.support.web.web_process import new_program
 
 SOURCES = ROOT / "cluster/web/typescript"
+PROGRAMS = ROOT / "tests/support/web/typescript"
 pytestmark = [
     pytest.mark.slow,
     needs_clients,
@@ -38,17 +39,15 @@ def run(folder: Path, *words: object, fails: bool = False, **variables: str) -> 
     return done.stdout + done.stderr
 
 
-@pytest.fixture(scope="module")
-def package(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def new_package(parent: Path) -> Path:
     """Return a copy of the client's sources, with its tools."""
-    folder = tmp_path_factory.mktemp("typescript") / "package"
+    folder = parent / "package"
     shutil.copytree(SOURCES, folder, ignore=shutil.ignore_patterns("node_modules", "dist", "*.tgz"))
     run(folder, "npm", "ci", "--no-audit")
     return folder
 
 
-@pytest.fixture(scope="module")
-def project(package: Path) -> Path:
+def new_project(package: Path) -> Path:
     """Return a user's project that has installed the tarball."""
     folder = package.parent / "project"
     folder.mkdir()
@@ -56,6 +55,16 @@ def project(package: Path) -> Path:
     run(package, "npm", "pack", "--pack-destination", folder)
     run(folder, "npm", "install", "--no-audit", *folder.glob("*.tgz"), "@types/node@20")
     return folder
+
+
+@pytest.fixture(scope="module")
+def package(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return new_package(tmp_path_factory.mktemp("typescript"))
+
+
+@pytest.fixture(scope="module")
+def project(package: Path) -> Path:
+    return new_project(package)
 
 
 def compile_program(package: Path, project: Path, text: str) -> Path:
@@ -76,16 +85,16 @@ def new_key(venue: Venue) -> tuple[str, str]:
 def test_client_trades_and_recovers_from_a_broken_network(
     venue: Venue, package: Path, project: Path
 ) -> None:
-    text = (ROOT / "tests/support/web/typescript/trading.ts").read_text()
+    text = (PROGRAMS / "trading.ts").read_text()
     market, keys = venue.open_market("TypeScript"), (*new_key(venue), *new_key(venue))
     run(project, "node", compile_program(package, project, text), venue.url, market, *keys)
 
 
-def test_client_joins_orders_and_each_keeps_its_own_answer(
+def test_writes_keep_their_order_and_an_idle_client_lets_the_program_end(
     venue: Venue, package: Path, project: Path
 ) -> None:
-    text = (ROOT / "tests/support/web/typescript/joining.ts").read_text()
-    markets = venue.open_market("Joined"), Delayed(venue).market
+    text = (PROGRAMS / "ordered.ts").read_text()
+    markets = venue.open_market("Ordered"), venue.event, Delayed(venue).market
     program = compile_program(package, project, text)
     run(project, "node", program, venue.url, *markets, *new_key(venue))
 

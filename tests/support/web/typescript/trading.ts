@@ -97,16 +97,18 @@ async function requests(): Promise<void> {
   await alice.delete('/v1/orders');
 }
 
+/** Writes other than orders go over HTTP. */
 async function lostAnswers(network: Network): Promise<void> {
+  const body = { orders: [order] };
   network.answersToLose = 1;
-  assert.equal((await (await network.client()).post('/v1/orders', { body: order })).repeated, true);
+  await (await network.client()).post('/v1/orders/batch', { body });
   network.answersToLose = 1;
-  const lost = (await network.client(1)).post('/v1/orders', { body: order }).catch((error: unknown) => error);
+  const lost = (await network.client(1)).post('/v1/orders/batch', { body }).catch((error: unknown) => error);
   await until(() => network.answersToLose <= 0);
   network.cut();
   const error = await lost;
   assert.ok(error instanceof ApiError && error.status === 'unknown');
-  assert.equal((await alice.post('/v1/orders', { body: order, idempotencyKey: error.idempotencyKey })).repeated, true);
+  await alice.post('/v1/orders/batch', { body, idempotencyKey: error.idempotencyKey });
   assert.equal((await openOrders()).length, 2);
   await alice.delete('/v1/orders');
   network.isDown = false;

@@ -4,7 +4,8 @@ import asyncio
 
 import pytest
 
-from tests.cluster.services.web.ordered.walks import LANES, new_stage, run_walks
+from tests.cluster.services.web.ordered.walks import LANES, new_driver, new_stage, run_walks
+from tests.support.web.public_clients.environment import needs_clients
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("ordered commands")]
 
@@ -15,14 +16,19 @@ def stage(tmp_path_factory):
         yield found
 
 
-def test_every_call_gets_through_the_rate_limit_in_its_order(stage):
-    seen = asyncio.run(run_walks(stage, range(LANES), is_calm=True))
+@pytest.fixture(scope="module", params=["python", pytest.param("typescript", marks=needs_clients)])
+def drive(request, tmp_path_factory):
+    return new_driver(request.param, tmp_path_factory.mktemp(request.param))
+
+
+def test_every_call_gets_through_the_rate_limit_in_its_order(stage, drive):
+    seen = asyncio.run(run_walks(stage, range(LANES), drive, is_calm=True))
     assert seen["walks"] == LANES
     assert seen["accepted"]
     assert seen["cancelled_unsent"]
 
 
-def test_promises_hold_under_faults(stage):
-    seen = asyncio.run(run_walks(stage, range(100, 100 + 3 * LANES)))
+def test_promises_hold_under_faults(stage, drive):
+    seen = asyncio.run(run_walks(stage, range(100, 100 + 3 * LANES), drive))
     assert seen["walks"] == 3 * LANES
     assert seen["killed web process"]

@@ -1,6 +1,6 @@
 """Runs many walks side by side on a real exchange, while its processes are killed and frozen.
 
-For a long run: python -m tests.cluster.services.web.ordered.walks WALKS [FIRST_SEED]
+For a long run: python -m tests.cluster.services.web.ordered.walks WALKS [FIRST_SEED [typescript]]
 """
 
 import asyncio
@@ -19,7 +19,7 @@ from quorumbook import ApiError, Client, SyncClient, WebClient
 from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.runtime.local.processes import await_leader
 from tests.cluster.services.web.conftest import SharedVenue
-from tests.cluster.services.web.ordered import python_driver
+from tests.cluster.services.web.ordered import python_driver, typescript_driver
 from tests.cluster.services.web.ordered.network import Network
 from tests.cluster.services.web.ordered.promises import check_walk
 from tests.cluster.services.web.ordered.steps import GROUP, random_steps
@@ -89,7 +89,13 @@ def new_stage(folder):
         yield Stage(terminal, folder, ending)
 
 
-async def run_walks(stage, seeds, drive=python_driver.drive, *, is_calm=False):
+def new_driver(language, folder):
+    """Return the function that makes a walk's calls with the client of a language."""
+    assert language in {"python", "typescript"}
+    return python_driver.drive if language == "python" else typescript_driver.new_driver(folder)
+
+
+async def run_walks(stage, seeds, drive, *, is_calm=False):
     """Check the promises for each seed, and return how often each result and fault has occurred."""
     seen, seeds = Counter(), iter(seeds)
 
@@ -183,11 +189,12 @@ def _order(market, outcome="yes", price=_MARK, force="ioc"):
     return {"market": market, **terms, "time_in_force": force}
 
 
-def main(count, first=0):
+def main(count, first="0", language="python"):
+    seeds = range(int(first), int(first) + int(count))
     with tempfile.TemporaryDirectory() as folder, new_stage(Path(folder)) as stage:
-        seen = asyncio.run(run_walks(stage, range(first, first + count)))
+        seen = asyncio.run(run_walks(stage, seeds, new_driver(language, Path(folder))))
     print(*(f"{number:>8,} {name}" for name, number in seen.most_common()), sep="\n")  # noqa: T201
 
 
 if __name__ == "__main__":
-    main(*map(int, sys.argv[1:]))
+    main(*sys.argv[1:])
