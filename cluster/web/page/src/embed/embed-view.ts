@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import { site } from '../frame/site';
 import { qrCode } from '../parts/qr-code';
 import type { Card, CardMarket, Outcome, Schemas } from '../state/contract';
-import { isOver, nameOf, sideName, timeWords, titleOf, liveChance, hasOffers, winnerOf } from '../text/market-words';
+import { isOver, nameOf, sideName, timeWords, titleOf, liveChance, winnerOf } from '../text/market-words';
 import { chance, date, volume, shortTime } from '../text/numbers';
 import { now } from '../state/clock';
 import { meaningOf, finalWords } from '../text/bet-words';
@@ -68,7 +68,7 @@ export function embedView(embed: Schemas['Embed'], setting: Setting): TemplateRe
   const isVoid = ({ id, state }: CardMarket): boolean => state === 'voided' || refunded.includes(id);
   const row = (answer: Answer): TemplateResult => {
     const share = isVoid(answer.market) || answer.market.proposal?.cancels ? null : shareOf(answer);
-    const none = isOver(answer.market) || hasOffers(answer.market) ? '–' : msg('No offers');
+    const none = isOver(answer.market) || answer.market.last_price === null ? '–' : msg('No offers');
     const figure = answer.market.stage === 'out' ? msg('Out') : share === null ? none : chance(share);
     const hasWon = share === 1 && answer.market.result !== null;
     return html`<li class=${answer.look} .style=${`--share: ${100 * (share ?? 0)}%`}>

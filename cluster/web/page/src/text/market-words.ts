@@ -202,7 +202,9 @@ export function chanceView(market: Market): TemplateResult {
   if (isOver(market)) return html`<p class="chance decided"><b>${answerOf(market)}</b></p>`;
   const price = liveChance(market);
   if (!price)
-    return html`<p class="chance"><b>–</b>${market.last_price ? html`<small>${msg('No offers')}</small>` : ''}</p>`;
+    return html`<p class="chance">
+      ${market.last_price ? html`<small>${noChanceWords(market)}</small>` : html`<b>–</b>`}
+    </p>`;
   return html`<p class="chance"><b class="live">${chance(price)}</b>${changeView(market)}</p>`;
 }
 
