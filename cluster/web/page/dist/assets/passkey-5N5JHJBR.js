@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-PFIMSHTT.js";import"./chunk-5E4SFGNI.js";import"./chunk-IVD5BUGN.js";import"./chunk-HGVYHV7Q.js";import"./chunk-QR4VDYGK.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
