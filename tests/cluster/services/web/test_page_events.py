@@ -127,7 +127,7 @@ def test_position_keeps_name_and_value_until_it_is_paid(visitor: Visitor) -> Non
     page.get_by_role("link", name="Lyon v Nantes").click()
     buy(page, "Home")
     buy(page, "Draw")
-    expect(page.get_by_text("$500 traded")).to_be_visible()
+    expect(page.get_by_text("$500 volume")).to_be_visible()
     expect(page.get_by_text("bought at 30.0¢")).to_be_visible()
     assert page.evaluate(COVERED) == []
     page.get_by_role("button", name="Buy NO of Away").click()
