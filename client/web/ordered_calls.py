@@ -1,12 +1,9 @@
 """One call of a client that keeps its place among the others, and what can end it early."""
 
 import asyncio
-from collections.abc import Callable, Coroutine
 from enum import Enum, auto
-from functools import wraps
-from inspect import markcoroutinefunction, signature
 from itertools import count
-from typing import Any, Concatenate, Final
+from typing import Final
 
 from quorumbook.client.web.api_errors import ApiError, Json
 
@@ -53,30 +50,10 @@ class Call:
     expires_at = 0.0
     """The server passes that attempt on only until then."""
     not_before = 0.0
-    """The time of a cancel's next attempt."""
+    """The time of the next attempt, of a cancel or of a call that waits for its market."""
 
     def __init__(self, kind: Kind, made: int, rank: int, deadline: float) -> None:
         """`made` numbers it among all calls, and `rank` is its place in the line."""
         self.kind, self.made, self.rank, self.deadline = kind, made, rank, deadline
         self.is_cancel: Final = kind is Kind.CANCEL_ONE or kind is Kind.CANCEL_MANY
         self.result: asyncio.Future[Json] = asyncio.get_running_loop().create_future()
-
-
-def numbered[Client, **Arguments, Result](
-    method: Callable[Concatenate[Client, int, Arguments], Coroutine[Any, Any, Result]],
-) -> Callable[Concatenate[Client, Arguments], Coroutine[Any, Any, Result]]:
-    """Give a method the number of its call as the first argument.
-
-    A coroutine begins only when its task does, which can be after a later call has begun.
-    """
-
-    @wraps(method)
-    def call(
-        client: Client, /, *values: Arguments.args, **named: Arguments.kwargs
-    ) -> Coroutine[Any, Any, Result]:
-        return method(client, next_number(), *values, **named)
-
-    whole = signature(method)
-    client, _, *others = whole.parameters.values()
-    call.__dict__["__signature__"] = whole.replace(parameters=[client, *others])
-    return markcoroutinefunction(call)

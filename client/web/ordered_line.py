@@ -13,6 +13,7 @@ import asyncio
 from bisect import insort
 from collections import deque
 from collections.abc import Iterable
+from math import inf
 from operator import attrgetter
 from typing import Final
 from uuid import uuid4
@@ -34,6 +35,8 @@ _LIFETIME_SECONDS_MAX: Final = 8.0
 _ANSWER_SECONDS: Final = 20.0
 """A server that takes longer is stuck, even if its heartbeats come. Taker delays do not count."""
 _CHECK_SECONDS: Final = 2.0
+_STEP_ASIDE: Final = frozenset({"market_not_open", "paused_post_only", "order_waiting"})
+"""These refusals concern one market or order, and can last for an hour. They hold nothing up."""
 _CANCELS_KEPT: Final = 10_000
 _rank_of: Final = attrgetter("rank")
 _encode: Final = msgspec.json.Encoder().encode
@@ -57,8 +60,12 @@ class OrderedLine:
         """The orders in a taker delay. They hold nothing up."""
         self._returned: list[Call] = []
         """The calls, other than cancels, that were refused or have lost their answer."""
-        self._cancelled: dict[Scope, int] = {}
-        """The number of the latest cancel of each scope."""
+        self._aside: list[Call] = []
+        """Those that wait for their market. Later calls may overtake them."""
+        self._unstarted: set[int] = set()
+        """The numbers of calls whose coroutines have not begun."""
+        self._cancelled: dict[Scope, tuple[int, int]] = {}
+        """The number and the rank of the latest cancel of each scope."""
         self._round = self._last_written = self._last_run = 0
         self._lifetime = LIFETIME_SECONDS
         self._resume_at = self._connect_at = 0.0
@@ -72,8 +79,14 @@ class OrderedLine:
 
     # What the client calls.
 
+    def announce(self) -> int:
+        """Return the number of a call that is made now. Any thread may call this."""
+        self._unstarted.add(made := next_number())
+        return made
+
     def enter(self, kind: Kind, made: int, scopes: tuple[Scope, ...] = ()) -> Call:
         """Give a call its place, which is the last one if later calls have left already."""
+        self._unstarted.discard(made)
         rank = made if made > self._last_written else next_number()
         call = Call(kind, made, rank, _now() + self._api.retry_seconds)
         call.scopes = scopes
@@ -98,10 +111,11 @@ class OrderedLine:
 
     def cover(self, cancel: Call, scope: Scope) -> None:
         """End the earlier calls in a cancel's scope, now or when they would be sent."""
-        self._cancelled[scope] = max(cancel.rank, self._cancelled.pop(scope, 0))
+        made, rank = self._cancelled.pop(scope, (0, 0))
+        self._cancelled[scope] = max(made, cancel.made), max(rank, cancel.rank)
         if len(self._cancelled) > _CANCELS_KEPT:
             del self._cancelled[next(iter(self._cancelled))]
-        for call in (*self._waiting, *self._returned):
+        for call in (*self._waiting, *self._returned, *self._aside):
             if scope in call.scopes and call.doubt is None:
                 self._end_if_covered(call)
 
@@ -153,6 +167,13 @@ class OrderedLine:
     def _go_on(self) -> None:
         self._step, now, socket = None, _now(), self._socket
         self._drop_ended()
+        if self._aside:
+            self._take_back(now)
+        # A task that was made before this step begins after it. One that takes longer is late.
+        next_made = min(self._unstarted, default=inf)
+        if self._unstarted:
+            self._unstarted.clear()
+            self._plan()
         if socket is None:
             if self._task is None and (self._waiting or self._returned or self._cancels):
                 if now < self._connect_at:
@@ -169,11 +190,11 @@ class OrderedLine:
             self._recover(socket, now)
         self._is_looking_up &= self._orders_in_flight > 0
         is_held = bool(self._returned) or self._is_looking_up or now < self._resume_at
-        leaving = [] if is_held else self._next_in_order()
+        leaving = [] if is_held else self._next_in_order(next_made)
         if is_held and now < self._resume_at:
             self._plan_at(self._resume_at)
         if self._cancels:
-            leaving = sorted([*leaving, *self._due_cancels(now)], key=_rank_of)
+            leaving = sorted([*leaving, *self._due_cancels(now, next_made)], key=_rank_of)
         if leaving:
             self._write(socket, leaving, now, look_up=False)
         elif not (self._waiting or self._in_flight or self._returned):
@@ -183,33 +204,45 @@ class OrderedLine:
         while self._waiting and self._has_ended(self._waiting[0]):
             self._waiting.popleft()
 
+    def _take_back(self, now: float) -> None:
+        """Take back the calls whose market has opened, and end those that are overtaken."""
+        aside, self._aside = self._aside, []
+        for call in aside:
+            if call.rank < self._last_run:
+                self._fail(call, _overtaken(call))
+            elif call.not_before <= now:
+                self._returned.append(call)
+            elif not call.result.done():
+                self._aside.append(call)
+                self._plan_at(call.not_before)
+
     def _has_ended(self, call: Call) -> bool:
         """Return whether later calls may leave, although this one is not taken from the line."""
         if call.kind is Kind.CANCEL_MANY:
             return call.has_left and call.rank not in self._in_flight
         return call.result.done() or (call.is_cancel and bool(call.message))
 
-    def _next_in_order(self) -> list[Call]:
+    def _next_in_order(self, before: float) -> list[Call]:
         """Take the calls from the front of the line that may leave. Cancels leave by themselves."""
         waiting, leaving = self._waiting, list[Call]()
         room = IN_FLIGHT_MAX - len(self._in_flight) - len(self._cancels)
         while waiting:
             call = waiting[0]
             if not self._has_ended(call):
-                if call.is_cancel or not call.message or len(leaving) >= room:
+                if call.is_cancel or not call.message or call.rank > before or len(leaving) >= room:
                     break
                 leaving.append(call)
             waiting.popleft()
         return leaving
 
-    def _due_cancels(self, now: float) -> list[Call]:
+    def _due_cancels(self, now: float, before: float) -> list[Call]:
         due, room = list[Call](), 2 * IN_FLIGHT_MAX - len(self._in_flight)
         for call in self._cancels.values():
             if len(due) >= room:
                 break
             if call.not_before > now:
                 self._plan_at(call.not_before)
-            else:
+            elif call.rank < before:
                 due.append(call)
         for call in due:
             del self._cancels[call.rank]
@@ -243,7 +276,7 @@ class OrderedLine:
             if call.rank < self._last_run:
                 self._fail(call, _overtaken(call))
             elif not self._end_if_covered(call):
-                self._waiting.appendleft(call)
+                insort(self._waiting, call, key=_rank_of)
         self._round += 1
         self._give_up(first, before=max(now, self._resume_at))
 
@@ -263,7 +296,7 @@ class OrderedLine:
                 call.has_run, self._delayed[rank] = True, call
             elif not call.result.done():
                 call.result.set_result(answer)
-        if self._waiting or self._returned or self._cancels or self._must_reconnect:
+        if self._waiting or self._returned or self._aside or self._cancels or self._must_reconnect:
             self._plan()
 
     def _take_error(self, call: Call, error: ApiError) -> None:
@@ -300,7 +333,13 @@ class OrderedLine:
     def _take_refusal(self, call: Call, error: ApiError, pause: float) -> None:
         """Plan another attempt of a call that has no final answer."""
         call.refusal, again = error, _now() + pause
-        if not call.is_cancel:
+        if not call.is_cancel and call.doubt is None and error.code in _STEP_ASIDE:
+            call.not_before = again
+            if again > call.deadline:
+                self._fail(call, error)
+            elif not self._end_if_covered(call):
+                self._aside.append(call)
+        elif not call.is_cancel:
             self._resume_at = max(self._resume_at, again)
             if call.doubt is not None and self._resume_at > call.deadline:
                 self._fail(call, error)
@@ -315,7 +354,8 @@ class OrderedLine:
 
     def _end_if_covered(self, call: Call) -> bool:
         """End an unsent call if a later cancel covers it, and return whether it has ended."""
-        if self._cancelled and any(self._cancelled.get(one, 0) > call.made for one in call.scopes):
+        cancels = filter(None, map(self._cancelled.get, call.scopes))
+        if self._cancelled and any(call.made < made or call.rank < rank for made, rank in cancels):
             message = "a later cancel has ended this call before it reached the exchange"
             self._fail(call, ApiError("rejected", "cancelled_unsent", message))
         return call.result.done()
@@ -335,9 +375,14 @@ class OrderedLine:
                 self._api.note_unknown(error, call.key)
             call.result.set_exception(error)
 
-    def _give_up(self, error: ApiError, before: float = float("inf")) -> None:
+    def _give_up(self, error: ApiError, before: float = inf) -> None:
         """End the calls that wait for an attempt, if their patience ends before a time."""
-        calls: Iterable[Call] = (*self._returned, *self._waiting, *self._cancels.values())
+        calls: Iterable[Call] = (
+            *self._returned,
+            *self._aside,
+            *self._waiting,
+            *self._cancels.values(),
+        )
         for call in calls:
             is_unsent = call.rank in self._cancels if call.is_cancel else bool(call.message)
             if is_unsent and call.deadline < before:

@@ -2,12 +2,13 @@
 
 import asyncio
 import logging
-from collections.abc import AsyncGenerator, Iterable, Mapping
+from collections.abc import AsyncGenerator, Callable, Coroutine, Iterable, Mapping
 from contextlib import aclosing, suppress
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
-from typing import Any, Final, Literal, NamedTuple, Self
+from functools import wraps
+from inspect import markcoroutinefunction, signature
+from typing import Any, Concatenate, Final, Literal, NamedTuple, Self
 from uuid import uuid4
 
 from quorumbook.client.errors import ArgumentError
@@ -16,7 +17,7 @@ from quorumbook.client.tracing import current_traceparent
 from quorumbook.client.web import answers
 from quorumbook.client.web.command_socket import NoSocketError
 from quorumbook.client.web.market_data import MarketData, MarketName
-from quorumbook.client.web.ordered_calls import EVERYTHING, Call, Kind, Scope, numbered
+from quorumbook.client.web.ordered_calls import EVERYTHING, Call, Kind, Scope
 from quorumbook.client.web.ordered_line import OrderedLine
 from quorumbook.client.web.own_account import OwnAccount, own_accounts
 from quorumbook.client.web.requests import ApiError, Json, WebApi
@@ -66,6 +67,26 @@ class Cancellation(answers.CancelledAll):
     """False if it had to go over HTTP. An earlier order without an answer can then still appear."""
 
 
+def _numbered[**Arguments, Result](
+    method: Callable[Concatenate[WebClient, int, Arguments], Coroutine[Any, Any, Result]],
+) -> Callable[Concatenate[WebClient, Arguments], Coroutine[Any, Any, Result]]:
+    """Give a method the number of its call as the first argument.
+
+    A coroutine begins only when its task does, which can be after a later call has begun.
+    """
+
+    @wraps(method)
+    def call(
+        client: WebClient, /, *values: Arguments.args, **named: Arguments.kwargs
+    ) -> Coroutine[Any, Any, Result]:
+        return method(client, client._line.announce(), *values, **named)  # noqa: SLF001 - a method of it
+
+    whole = signature(method)
+    client, _, *others = whole.parameters.values()
+    call.__dict__["__signature__"] = whole.replace(parameters=[client, *others])
+    return markcoroutinefunction(call)
+
+
 class WebClient(MarketData):
     """A client of an exchange's web API, for asyncio. It needs the site's address and an API key.
 
@@ -78,6 +99,14 @@ class WebClient(MarketData):
     """
 
     _heartbeats: asyncio.Task[None] | None = None
+
+    def __init__(self, url: str, key: str | None = None, *, retry_seconds: float = 30) -> None:
+        """Use the site at `url`, with an API key as `ID:SECRET`. Public data needs no key.
+
+        A request is sent again for up to `retry_seconds` while that is safe and may help.
+        """
+        super().__init__(url, key, retry_seconds=retry_seconds)
+        self._line = OrderedLine(self._api)
 
     async def __aenter__(self) -> Self:
         """Return the client. It connects when it is first used."""
@@ -94,10 +123,6 @@ class WebClient(MarketData):
             await asyncio.wait([self._heartbeats])
         await self._line.close()
         await self._api.close()
-
-    @cached_property
-    def _line(self) -> OrderedLine:
-        return OrderedLine(self._api)
 
     async def request(
         self,
@@ -208,7 +233,7 @@ class WebClient(MarketData):
         lines, _ = await self._api.items("/v1/statement", {}, None, None)
         return "".join(f"{line}\r\n" for line in lines)
 
-    @numbered
+    @_numbered
     async def place(  # noqa: PLR0913 - an order has as many terms as it has
         self,
         made: int,
@@ -256,7 +281,7 @@ class WebClient(MarketData):
             self._line.leave(call)
         return self._read(answer, answers.Placed, call.key)
 
-    @numbered
+    @_numbered
     async def quote(
         self,
         made: int,
@@ -278,7 +303,7 @@ class WebClient(MarketData):
             self._line.leave(call)
         return self._read(answer.get("orders"), list[answers.Placed], call.key)
 
-    @numbered
+    @_numbered
     async def amend(
         self,
         made: int,
@@ -296,7 +321,7 @@ class WebClient(MarketData):
         answer, key = await self._change(made, command, idempotency_key, (EVERYTHING,))
         return self._read(answer, answers.Placed, key)
 
-    @numbered
+    @_numbered
     async def cancel(self, made: int, order_id: str | int) -> Cancellation:
         """Cancel an open order. The code `unknown_order` means that it is no longer open.
 
@@ -310,7 +335,7 @@ class WebClient(MarketData):
         finally:
             self._line.leave(call)
 
-    @numbered
+    @_numbered
     async def cancel_all(self, made: int, market: MarketName | None = None) -> Cancellation:
         """Cancel all open orders, or those in one market.
 
@@ -330,7 +355,7 @@ class WebClient(MarketData):
         """Return the account's order groups, each `active` or `triggered`."""
         return Listing.of(answers.OrderGroup, (await self._api.get("/v1/order-groups"))["data"])
 
-    @numbered
+    @_numbered
     async def limit_group(
         self, made: int, group: int, shares: Amount, *, idempotency_key: str = ""
     ) -> None:
@@ -341,7 +366,7 @@ class WebClient(MarketData):
         terms = {"group": whole("group", group), "shares": amount("shares", shares)}
         await self._change(made, {"op": "limit_group", **terms}, idempotency_key)
 
-    @numbered
+    @_numbered
     async def reset_group(self, made: int, group: int, *, idempotency_key: str = "") -> None:
         """Let a group take orders again, and fill up to its limit.
 
@@ -351,7 +376,7 @@ class WebClient(MarketData):
         command = {"op": "reset_group", "group": number}
         await self._change(made, command, idempotency_key, (("group", number),))
 
-    @numbered
+    @_numbered
     async def trigger_group(self, made: int, group: int) -> Cancellation:
         """Cancel the orders of a group, without counting them. It takes no more until a reset."""
         number = whole("group", group)
@@ -363,7 +388,7 @@ class WebClient(MarketData):
         finally:
             self._line.leave(call)
 
-    @numbered
+    @_numbered
     async def delete_group(self, made: int, group: int, *, idempotency_key: str = "") -> None:
         """Delete a group, and cancel its orders. A key with a budget cannot."""
         command = {"op": "delete_group", "group": whole("group", group)}
@@ -593,7 +618,7 @@ class SharedPoolClient(WebClient):
 
     def __init__(self, api: WebApi) -> None:
         """Use the address, the key and the patience of `api`."""
-        self._api = api
+        self._api, self._line = api, OrderedLine(api)
 
     async def _cancel(self, call: Call, command: Json, request: tuple[str, str]) -> Cancellation:
         del command

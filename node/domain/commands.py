@@ -845,6 +845,8 @@ MAX_CLIENT_COMMAND: Final = 63
 MAX_COMMAND: Final = 127
 """The highest number that a command can have."""
 
+OWNER_IN_PERSON: Final = 1_073_741_824
+"""Added to a group's number: the owner has sent this, and not a program with the same approval."""
 EVEN_IF_WAITING: Final = -1
 """The `client_order_id` of a CANCEL that also reaches an order in a taker delay."""
 QUOTE_LEGS: Final = 8

@@ -211,7 +211,8 @@ class CommandEncoders(FrameBuffer):
 
         - `account`: account that the command is for
         - `number`: number of the group, chosen by its owner: 1 to the limit
-          `order_groups_per_account`
+          `order_groups_per_account`. Since rules 10, a broker adds 2^30, OWNER_IN_PERSON, for the
+          owner's page
         """
         assert commands.ORDER_GROUP_RESET <= kind <= commands.ORDER_GROUP_TRIGGER
         out = self._begin(commands.ORDER_GROUP_SIZE, kind)
@@ -226,7 +227,8 @@ class CommandEncoders(FrameBuffer):
 
         - `account`: account that the command is for
         - `number`: number of the group, chosen by its owner: 1 to the limit
-          `order_groups_per_account`
+          `order_groups_per_account`. Since rules 10, a broker adds 2^30, OWNER_IN_PERSON, for the
+          owner's page
         - `lots`: the limit, up to 10,000,000,000; 0 deletes the group
         """
         out = self._begin(commands.ORDER_GROUP_SET_SIZE, commands.ORDER_GROUP_SET)

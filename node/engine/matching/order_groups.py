@@ -65,7 +65,7 @@ def set_group(state: State, sender: Key, frame: bytes, offset: i64, result: Comm
     and reduce limits.
     """
     account = state.account(i32_at(frame, offset + layout.ACCOUNT))
-    number = i32_at(frame, offset + layout.ORDER_GROUP_NUMBER)
+    number = number_in(state, frame, offset)
     lots = read_i64_le(frame, offset + layout.ORDER_GROUP_SET_LOTS)
     if account is None:
         return Code.UNKNOWN_ACCOUNT
@@ -82,12 +82,9 @@ def set_group(state: State, sender: Key, frame: bytes, offset: i64, result: Comm
         state.registers.order_groups.add(known)
     state.touch(known.page)
     if is_new:
-        is_own = (
-            sender.approval is not None and state.rules_version >= since.APPROVALS_RESET_OWN_GROUPS
-        )
-        known.resetter = sender.number if is_own else 0
+        known.resetter = resetter_in(state, sender, frame, offset)
     elif lots < known.limit:
-        note_tightening(state, sender, known)
+        note_tightening(state, resetter_in(state, sender, frame, offset), known)
     known.limit = lots
     result.value = number
     if lots == 0:
@@ -124,12 +121,12 @@ def check_known(state: State, sender: Key, group: OrderGroup | None, lots: i64) 
     return Code.OK if may_use_group(state, sender, group) else Code.AGENT_NOT_ITS_ORDER
 
 
-def note_tightening(state: State, sender: Key, group: OrderGroup) -> None:
+def note_tightening(state: State, sender: i64, group: OrderGroup) -> None:
     """End an approval's right to reset a group for good, if somebody else restricts that.
 
     Otherwise a stolen key could undo what the owner does about it.
     """
-    if group.resetter != 0 and group.resetter != sender.number:
+    if group.resetter != 0 and group.resetter != sender:
         state.touch(group.page)
         group.resetter = 0
 
@@ -171,7 +168,7 @@ def trigger_group(
         return code
     if not may_use_group(state, sender, group):
         return Code.AGENT_NOT_ITS_ORDER
-    note_tightening(state, sender, group)
+    note_tightening(state, resetter_in(state, sender, frame, offset), group)
     if group.state == terms.GROUP_ACTIVE:
         state.touch(group.page)
         end_group(state, group, terms.GROUP_TRIGGERED)
@@ -182,7 +179,28 @@ def trigger_group(
 def find_group(state: State, frame: bytes, offset: i64) -> OrderGroup | None:
     """Return the group that a frame names, unless it is deleted."""
     account = i32_at(frame, offset + layout.ACCOUNT)
-    return find_active_group(state, account, i32_at(frame, offset + layout.ORDER_GROUP_NUMBER))
+    return find_active_group(state, account, number_in(state, frame, offset))
+
+
+def is_in_person(state: State, frame: bytes, offset: i64) -> bool:
+    """Return whether the owner has sent a command. Their page shares an approval with API keys."""
+    named = i32_at(frame, offset + layout.ORDER_GROUP_NUMBER)
+    return (
+        named >= layout.OWNER_IN_PERSON and state.rules_version >= since.APPROVALS_RESET_OWN_GROUPS
+    )
+
+
+def number_in(state: State, frame: bytes, offset: i64) -> i64:
+    """Return the number of the group that a command names."""
+    named = i32_at(frame, offset + layout.ORDER_GROUP_NUMBER)
+    return named - layout.OWNER_IN_PERSON if is_in_person(state, frame, offset) else named
+
+
+def resetter_in(state: State, sender: Key, frame: bytes, offset: i64) -> i64:
+    """Return the key of the approval whose program has sent a command; 0 for anybody else."""
+    if sender.approval is None or state.rules_version < since.APPROVALS_RESET_OWN_GROUPS:
+        return 0
+    return 0 if is_in_person(state, frame, offset) else sender.number
 
 
 def find_active_group(state: State, account: i64, number: i64) -> OrderGroup | None:

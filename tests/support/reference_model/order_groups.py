@@ -1,7 +1,7 @@
 """Model of order groups: a limit on the lots filled in any fifteen seconds."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -40,6 +40,7 @@ class ModelGroups(ModelCircuitBreaker):
     def _ordergroupset(self, command: o.OrderGroupSet) -> Outcome:
         require(command.account in self.accounts, Code.UNKNOWN_ACCOUNT)
         self._require_no_halt(command.account)
+        command = self._without_flag(command)
         named = (command.account, command.group)
         most = self.limits[Limit.ORDER_GROUPS_PER_ACCOUNT]
         may_be = named in self.groups or 1 <= command.group <= most
@@ -61,6 +62,7 @@ class ModelGroups(ModelCircuitBreaker):
         return Outcome(Code.OK, command.group)
 
     def _ordergroupreset(self, command: o.OrderGroupReset) -> Outcome:
+        command = self._without_flag(command)
         named = (command.account, command.group)
         require(named in self.groups, Code.UNKNOWN_ORDER_GROUP)
         self._require_no_halt(command.account)
@@ -69,6 +71,7 @@ class ModelGroups(ModelCircuitBreaker):
         return Outcome(Code.OK, command.group)
 
     def _ordergrouptrigger(self, command: o.OrderGroupTrigger) -> Outcome:
+        command = self._without_flag(command)
         named = (command.account, command.group)
         require(named in self.groups, Code.UNKNOWN_ORDER_GROUP)
         self._require_no_halt(command.account)
@@ -76,6 +79,11 @@ class ModelGroups(ModelCircuitBreaker):
         if not self.groups[named].triggered:
             self._end_group_of_orders(named, OrderGroupState.TRIGGERED)
         return Outcome(Code.OK, command.group)
+
+    def _without_flag(self, command):
+        """Take OWNER_IN_PERSON from a group's number. It only matters to approvals."""
+        has_flag = self.rules >= 10 and command.group >= 2**30
+        return replace(command, group=command.group - 2**30) if has_flag else command
 
     def _require_no_halt(self, account: int) -> None:
         """Reject during a halt, when even a cancel-all is not accepted."""

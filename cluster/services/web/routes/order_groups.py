@@ -16,6 +16,8 @@ from quorumbook.cluster.services.web.serving.operations import Access, Call, Kin
 from quorumbook.cluster.services.web.trading.acting import act
 from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, Amount, shares_text
 from quorumbook.cluster.services.web.views.order_views import Done, read_units
+from quorumbook.node.domain.commands import OWNER_IN_PERSON
+from quorumbook.node.domain.since import APPROVALS_RESET_OWN_GROUPS
 from quorumbook.node.domain.terms import OrderGroupState
 
 operations: Final = Operations("Order groups", takes_budget_keys=True)
@@ -96,10 +98,14 @@ async def _send(
     *,
     is_cancel: bool = False,
 ) -> Done:
-    number = call.path["group"]
+    number = named = call.path["group"]
+    if call.caller.session and number < OWNER_IN_PERSON:
+        # An API key without a budget has the page's approval, and must not undo what that does.
+        status = await call.services.exchange.client.queries.status(linearizable=False)
+        named += OWNER_IN_PERSON if status.rules_version >= APPROVALS_RESET_OWN_GROUPS else 0
     reply = await act(
         call,
-        lambda orders: command(OrderGroups(orders.sender), number),
+        lambda orders: command(OrderGroups(orders.sender), named),
         f"{verb} order group {number}",
         is_cancel=is_cancel,
     )

@@ -26,9 +26,9 @@ from quorumbook.cluster.services.web.stream.order_messages import (
 from quorumbook.cluster.services.web.stream.ordered_messages import Commands
 from quorumbook.cluster.services.web.stream.trading import CANCELS, Trader, Trading
 from quorumbook.cluster.services.web.trading.order_batch import Delayed, OrderBatch, Part
-from quorumbook.cluster.services.web.venue.ordered_turns import Effect, Line, OrderedTurn
+from quorumbook.cluster.services.web.venue.ordered_turns import TOO_FAST, Effect, Line, OrderedTurn
 from quorumbook.cluster.services.web.venue.turns import Turn
-from quorumbook.cluster.services.web.views.order_views import Pending
+from quorumbook.cluster.services.web.views.order_views import BATCH_MAX, Pending
 
 _Order = StreamPlace | StreamQuote
 _ORDERS: Final = (StreamPlace, StreamQuote)
@@ -91,7 +91,7 @@ class OrderedTrader(Trader):
     def _note_failure(self, turn: Turn, problem: Problem) -> None:
         assert isinstance(turn, OrderedTurn)
         turn.note_problem(problem)
-        if turn.sent and problem.retry_after_ms and turn.effect is Effect.TRADES:
+        if turn.sent and problem.code in TOO_FAST and turn.effect is Effect.TRADES:
             self._line.become_careful()
 
     async def _run_batch(self, commands: list[_Order], turn: OrderedTurn, meter: Meter) -> None:
@@ -106,8 +106,8 @@ class OrderedTrader(Trader):
             for at, one in enumerate(commands)
         ]
         try:
-            await turn.wait()  # Or it could use up a quota that an earlier batch needs.
             endpoint, call, _ = await self._admit(commands[0], turn, meter, span)
+            await turn.wait()  # Or it could use up a quota that an earlier batch needs.
             await endpoint.start(call, OrderBatch(call, parts).run)
         except Exception as error:  # noqa: BLE001 - every command gets an answer
             problem = self._problem_of(error, endpoint, meter, span)
@@ -143,14 +143,23 @@ class OrderedTrader(Trader):
 
 
 def _runs_of(commands: list[Command | Unreadable]) -> Iterator[list[_Order] | Command | Unreadable]:
-    """Yield each command, but adjacent orders and quotes with the same headers as one list."""
-    batch: list[_Order] = []
+    """Yield each command, but adjacent orders and quotes with the same headers as one list.
+
+    A list has up to BATCH_MAX orders, because it enters the queue that all owners share as a whole.
+    """
+    batch, size = list[_Order](), 0
     for command in map(_checked, commands):
-        if batch and not (isinstance(command, _ORDERS) and _headers(command) == _headers(batch[0])):
+        count = len(command.quote.orders) if isinstance(command, StreamQuote) else 1
+        if batch and not (
+            isinstance(command, _ORDERS)
+            and size + count <= BATCH_MAX
+            and _headers(command) == _headers(batch[0])
+        ):
             yield batch
-            batch = []
+            batch, size = [], 0
         if isinstance(command, _ORDERS):
             batch.append(command)
+            size += count
         else:
             yield command
     if batch:

@@ -19,6 +19,7 @@ from quorumbook.client import ClientError, RejectedError, Reply
 from quorumbook.client.commands import delayed_orders
 from quorumbook.client.commands.command_sender import Write
 from quorumbook.client.commands.order_entry import OrderEntry
+from quorumbook.cluster.services.web.fairness.command_queue import WAIT_SECONDS
 from quorumbook.cluster.services.web.http.problems import REFUSED, UNKNOWN, Problem, problem_of
 from quorumbook.cluster.services.web.retries import (
     EarlierOrders,
@@ -35,7 +36,7 @@ from quorumbook.cluster.services.web.trading.heartbeat_orders import (
     under_heartbeats,
 )
 from quorumbook.cluster.services.web.venue.delay_ends import StillWaitingError
-from quorumbook.cluster.services.web.venue.ordered_turns import OrderedTurn
+from quorumbook.cluster.services.web.venue.ordered_turns import TOO_FAST, OrderedTurn
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
 from quorumbook.cluster.services.web.views.order_views import OrderRequest, Placed, with_uuid
 from quorumbook.cluster.services.web.views.quote_views import QuoteRequest
@@ -182,6 +183,8 @@ class OrderBatch:
         parts = [one for one in self._parts if one.outcome is None]
         if not parts:
             return
+        if self._call.unsent is not None:
+            self._call.unsent.parts += 1  # Other connections' cancels wait for the last part.
         try:
             count = sum(len(one.orders) for one in parts)
             await act(self._call, partial(self._write, parts), "", count)
@@ -197,12 +200,15 @@ class OrderBatch:
 
     async def _write(self, parts: list[Part], entry: OrderEntry) -> None:
         """Send the parts, and return when each has its reply."""
-        turn = self._turn
-        is_careful = turn is not None and turn in turn.line.turns
+        turn, unsent, session = self._turn, self._call.unsent, entry.sender.session
+        is_careful = turn is not None and turn.line.is_careful
         for part in parts:
             try:
-                if turn is not None and (refusal := turn.refusal(part.at)):
-                    raise refusal
+                if not session.has_room:  # In the session's memory, it could outlast `not_after`.
+                    await session.wait_for_room(WAIT_SECONDS)
+                if refusal := (unsent and unsent.refusal) or (turn and turn.refusal(part.at)):
+                    self._fail(part, refusal.copy())
+                    continue
                 part.reply = placing.submit(entry, part.write)
             except (Problem, ClientError) as error:
                 self._fail(part, error)
@@ -211,6 +217,8 @@ class OrderBatch:
                 self._earlier.note_sent(order)
             if is_careful:
                 await self._wait_for_reply(part)
+        if unsent is not None:
+            self._call.services.unsent_orders.remove(unsent)
         if turn is not None:
             turn.leave()
         for part in parts:
@@ -223,8 +231,8 @@ class OrderBatch:
             await part.reply
         except ClientError as error:
             if self._turn is not None:
-                self._turn.note_problem(problem_of(error), part.at)
-                if isinstance(error, RejectedError) and error.wait_ns:
+                self._turn.note_problem(problem := problem_of(error), part.at)
+                if problem.code in TOO_FAST:
                     self._turn.line.become_careful()
 
     async def _take_reply(self, part: Part) -> None:

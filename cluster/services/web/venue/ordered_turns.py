@@ -28,6 +28,9 @@ CANCEL_SECONDS: Final = 0.02
 """The longest wait of a cancel for earlier commands of its connection."""
 CAREFUL_SECONDS: Final = 10.0
 """After the exchange has refused a command, the next ones leave one at a time for so long."""
+TOO_FAST: Final = frozenset({"rate_exceeded", "agent_rate_exceeded"})
+STEP_ASIDE: Final = frozenset({"market_not_open", "paused_post_only", "order_waiting"})
+"""These refusals concern one market or order, and can last for an hour. They hold nothing up."""
 _RANDOM: Final = SystemRandom()
 
 
@@ -117,7 +120,8 @@ class OrderedTurn(Turn):
 
     def note_problem(self, problem: Problem, at: int = 0) -> None:
         """Keep later commands back if the client may repeat this one."""
-        if problem.status != REJECTED and self.effect is Effect.TRADES and not self.looks_up:
+        holds_up = problem.status != REJECTED and problem.code not in STEP_ASIDE
+        if holds_up and self.effect is Effect.TRADES and not self.looks_up:
             self.line.bar(self._round, self._position + at)
 
     async def wait(self, seconds: float = WAIT_SECONDS) -> None:
@@ -132,14 +136,17 @@ class OrderedTurn(Turn):
                 self.line.bar(self._round, -1)
 
     def begin_sending(self, action: Order | str, orders: OrderEntry) -> OrderEntry:
-        """Return what writes the commands. A batch, which names no action, checks each itself."""
+        """Return what writes the commands. Raises Problem.
+
+        A batch names no action. It checks each command itself, and leaves after the last one.
+        """
         if action and self.looks_up:
             message = "this process has no answer to this command: look at the account"
             raise Problem(504, "outcome_unknown", message, status=UNKNOWN)
         if action and (refusal := self.refusal()):
             raise refusal
         self.sent = action
-        if not (self.effect is Effect.TRADES and self.line.is_careful):
+        if action and not (self.effect is Effect.TRADES and self.line.is_careful):
             self.leave()
         if self.effect is Effect.CANCELS_KNOWN:
             return orders

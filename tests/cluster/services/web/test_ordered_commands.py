@@ -24,6 +24,7 @@ from tests.support.paths import ROOT
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 from tests.support.web.event_loop import in_event_loop
+from tests.support.web.venue_kinds import on_trial
 from tests.support.web.web_process import new_program
 
 pytestmark = pytest.mark.integration
@@ -90,6 +91,40 @@ async def test_cancel_ends_the_earlier_calls_that_it_covers_even_before_their_ta
         assert by_number.code == by_title.code == "cancelled_unsent"
         kept = {elsewhere.order_id, (await later).order_id}
         assert {one.order_id for one in await web.orders()} == kept
+        await web.cancel_all()
+
+
+@in_event_loop
+async def test_cancel_whose_task_begins_after_a_write_ends_no_later_order(venue, key):
+    async def replace(web):
+        cancel = asyncio.create_task(web.cancel_all())
+        placed = await bid(web, venue.market)
+        await cancel
+        return placed
+
+    async with WebClient(venue.url, key) as web:
+        await web.cancel_all()
+        _, placed = await all_of(bid(web, venue.market), replace(web))
+        assert [one.order_id for one in await web.orders()] == [placed.order_id]
+        await web.cancel_all()
+
+
+@on_trial
+@in_event_loop
+async def test_order_that_waits_for_its_market_holds_no_later_call_up(venue, key):
+    market, pause_ns = venue.open_market("Tripped"), 8 * 10**9
+    guard = {"move": "0.05", "window_ns": 80 * 10**9, "pause_ns": pause_ns}
+    operate(venue, lambda admin: admin.set_circuit_breaker(market, **guard))
+    async with (
+        WebClient(venue.url, key, retry_seconds=90) as web,
+        WebClient(venue.url, ":".join(new_program(venue.trader()).key)) as other,
+    ):
+        await all_of(*(other.place(market, "buy", "no", at, 10) for at in ("0.5", "0.3")))
+        assert (await web.place(market, "buy", "yes", "0.7", 20)).filled == 10
+        overtaken, elsewhere = await all_of(bid(web, market), bid(web, venue.market))
+        assert (overtaken.status, overtaken.code) == ("refused", "market_not_open")
+        alone = await bid(web, market)  # Nothing follows, so it waits for the end of the pause.
+        assert {one.order_id for one in await web.orders()} == {alone.order_id, elsewhere.order_id}
         await web.cancel_all()
 
 
@@ -315,8 +350,10 @@ async def test_commands_and_requests_carry_the_current_trace(venue, key, monkeyp
     assert all(parent in one for one in sent)
 
 
-def test_maker_resets_its_own_group_until_the_owner_triggers_it(venue, key):
-    market, (owner, own_key) = venue.open_market("Swept"), with_budget(venue, "100")
+@pytest.mark.parametrize("has_budget", [True, False])
+def test_maker_resets_its_own_group_until_the_owner_triggers_it(venue, key, has_budget):
+    market, (owner, own_key) = venue.open_market(f"Swept {has_budget}"), with_budget(venue, "100")
+    own_key = own_key if has_budget else ":".join(new_program(owner).key)
     with SyncWebClient(venue.url, own_key) as maker, SyncWebClient(venue.url, key) as taker:
         maker.limit_group(1, 15)
         for _ in range(2):
