@@ -33,6 +33,7 @@ from tests.support.reference_model.records import SETTLED, Fact, Fill, ModelPosi
 MASS_REASONS = (
     CloseReason.CANCEL_ALL,
     CloseReason.MARKET_CLOSED,
+    CloseReason.MARKET_PAUSED,  # Since rules 10, a result halts a market and empties its book.
     CloseReason.OFF_GRID,
     CloseReason.KEY_STOPPED,
     CloseReason.ACCOUNT_STOPPED,
