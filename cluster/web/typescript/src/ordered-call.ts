@@ -43,7 +43,7 @@ export class Call {
   writtenAt = 0;
   /** The server passes its last attempt on only until then. */
   expiresAt = 0;
-  /** The time of a cancel's next attempt. */
+  /** The time of the next attempt, of a cancel or of a call that waits for its market. */
   notBefore = 0;
   #result = newResult();
 

@@ -24,6 +24,8 @@ const PAUSE_MS = 500;
 /** A server that takes longer is stuck, even if its heartbeats come. Taker delays do not count. */
 const ANSWER_MS = 20_000;
 const CHECK_MS = 2_000;
+/** These refusals concern one market or order, and can last for an hour. They hold nothing up. */
+const STEP_ASIDE = ['market_not_open', 'paused_post_only', 'order_waiting'];
 /** So many cancelled scopes are remembered, and so many keys whose call may have run. */
 const KEPT = 10_000;
 
@@ -51,6 +53,8 @@ export class OrderedLine {
   readonly #delayed = new Map<number, Call>();
   /** The calls, other than cancels, that were refused or have lost their answer. */
   #returned: Call[] = [];
+  /** Those that wait for their market. Later calls may overtake them. */
+  readonly #aside: Call[] = [];
   /** The rank of the latest cancel of each scope. */
   readonly #cancelled = new Map<Scope, number>();
   /** By idempotency key, so that no repeat of such a call says that nothing happened. */
@@ -80,7 +84,7 @@ export class OrderedLine {
 
   /** Whether an order before this call may yet be sent. */
   hasOrdersBefore({ rank }: Call): boolean {
-    const calls = [...this.#waiting, ...this.#returned, ...this.#inFlight.values()];
+    const calls = [...this.#waiting, ...this.#returned, ...this.#aside, ...this.#inFlight.values()];
     return calls.some((one) => one.rank < rank && one.kind === 'order' && !one.isDone);
   }
 
@@ -106,7 +110,7 @@ export class OrderedLine {
   cover(cancel: Call, scopes: readonly Scope[]): void {
     for (const scope of scopes)
       remember(this.#cancelled, scope, Math.max(cancel.rank, this.#cancelled.get(scope) ?? 0));
-    for (const call of [...this.#waiting, ...this.#returned]) if (!call.doubt) this.#endIfCovered(call);
+    for (const call of [...this.#waiting, ...this.#returned, ...this.#aside]) if (!call.doubt) this.#endIfCovered(call);
   }
 
   /** Returns the answer to a call's command, after all its attempts. */
@@ -168,6 +172,7 @@ export class OrderedLine {
     if (this.#isClosed) return;
     const [time, socket] = [now(), this.#socket];
     this.#dropEnded();
+    this.#takeBack(time);
     if (!socket) {
       const hasUnsent = this.#waiting.some((call) => !call.isCancel && !call.isDone);
       if (!hasUnsent && !this.#returned.length && !this.#cancels.size) return;
@@ -187,6 +192,18 @@ export class OrderedLine {
   #dropEnded(): void {
     const first = this.#waiting.findIndex((call) => !this.#hasEnded(call));
     this.#waiting.splice(0, first < 0 ? Infinity : first);
+  }
+
+  /** Takes back the calls whose market has opened, and ends those that are overtaken. */
+  #takeBack(time: number): void {
+    for (const call of this.#aside.splice(0)) {
+      if (call.rank < this.#lastRun) this.#fail(call, overtaken(call.refusal!));
+      else if (call.notBefore <= time) this.#returned.push(call);
+      else if (!call.isDone) {
+        this.#aside.push(call);
+        this.#planAt(call.notBefore);
+      }
+    }
   }
 
   /** Whether later calls may leave, although this one is not taken from the line. */
@@ -247,7 +264,7 @@ export class OrderedLine {
     }
     this.#returned = [];
     for (const call of returned) if (call.rank < this.#lastRun) this.#fail(call, overtaken(call.refusal!));
-    this.#waiting = [...returned.filter((call) => !this.#endIfCovered(call)), ...this.#waiting];
+    this.#waiting = [...returned.filter((call) => !this.#endIfCovered(call)), ...this.#waiting].sort(byRank);
     this.#round++;
     this.#giveUp(returned[0]!.refusal!, Math.max(time, this.#resumeAt));
   }
@@ -269,7 +286,8 @@ export class OrderedLine {
         this.#delayed.set(rank, call);
       }
     }
-    if (this.#waiting.length || this.#returned.length || this.#cancels.size || this.#mustReconnect) this.#plan();
+    const unsent = this.#waiting.length + this.#returned.length + this.#aside.length + this.#cancels.size;
+    if (unsent || this.#mustReconnect) this.#plan();
   }
 
   #takeError(call: Call, error: ApiError): void {
@@ -306,7 +324,11 @@ export class OrderedLine {
   #takeRefusal(call: Call, error: ApiError, pauseMs: number): void {
     const again = now() + pauseMs;
     call.refusal = error;
-    if (!call.isCancel) {
+    if (!call.isCancel && !call.doubt && STEP_ASIDE.includes(error.code)) {
+      call.notBefore = again;
+      if (again > call.deadline) this.#fail(call, error);
+      else if (!this.#endIfCovered(call)) this.#aside.push(call);
+    } else if (!call.isCancel) {
       this.#resumeAt = Math.max(this.#resumeAt, again);
       if (!call.doubt) this.#endIfCovered(call);
       else if (this.#resumeAt > call.deadline) {
@@ -344,7 +366,7 @@ export class OrderedLine {
 
   /** Ends the calls that wait for an attempt, if their patience ends before a time. */
   #giveUp(error: ApiError, before = Infinity): void {
-    for (const call of [...this.#returned, ...this.#waiting, ...this.#cancels]) {
+    for (const call of [...this.#returned, ...this.#aside, ...this.#waiting, ...this.#cancels]) {
       const isUnsent = call.isCancel ? this.#cancels.has(call) : call.message !== '';
       if (!isUnsent || call.deadline >= before) continue;
       this.#fail(call, error);

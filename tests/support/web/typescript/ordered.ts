@@ -137,6 +137,17 @@ async function cancelWaitsForNoTakerDelay(): Promise<void> {
   assert.equal((await taker).filled, '4');
 }
 
+async function amendmentOfAWaitingOrderHoldsNothingUp(): Promise<void> {
+  const taker = place({ market: Number(delayed), price: '0.5', shares: '2' });
+  await place();
+  const { order_id } = (await openOrders()).find(({ waits_until }) => waits_until)!;
+  const amendment = ending(client.patch('/v1/orders/{order_id}', { path: { order_id }, body: { shares: '3' } }));
+  await place();
+  assert.equal(await amendment, 'refused order_waiting');
+  assert.equal((await taker).filled, '2');
+  assert.equal(await cancelAll(), 2);
+}
+
 async function lostMessages(): Promise<void> {
   const [through, proxy] = await connected();
   proxy.fault = 'lost answer';
@@ -194,6 +205,7 @@ await eachCallHasItsOwnAnswerInItsOrder();
 await cancelEndsWhatItCoversAndNothingLater();
 await groups();
 await cancelWaitsForNoTakerDelay();
+await amendmentOfAWaitingOrderHoldsNothingUp();
 await lostMessages();
 await closeSaysWhatMayHaveRun();
 await withoutAnOrderedSocket();
