@@ -176,7 +176,10 @@ async def list_question_history(call: Call, query: RecordQuery) -> Page[Question
 
 @operations.get("/v1/play/moderators", Access.READ)
 async def list_moderators(call: Call) -> Page[Moderator]:
-    """List who moderates, the founders first."""
+    """List who moderates.
+
+    The founders are first.
+    """
     await _require_member(call)
     owners = call.services.owners
     await owners.current()
@@ -195,7 +198,10 @@ async def list_moderators(call: Call) -> Page[Moderator]:
 
 @operations.get("/v1/play/bans", Access.READ)
 async def list_bans(call: Call, query: RecordQuery) -> Page[Ban]:
-    """List the bans of members, and their ends, the newest first."""
+    """List bans, and their ends.
+
+    The newest is first.
+    """
     await _require_member(call)
 
     def read(transaction: Transaction) -> Page[Ban]:

@@ -96,11 +96,11 @@ class Activity(msgspec.Struct, frozen=True):
 
 @operations.get("/v1/activity", Access.READ)
 async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
-    """List what has happened to the account, the newest first.
+    """List what has happened to the account.
 
-    `from` and `to` select a period, which includes `from` and excludes `to`. To miss nothing, ask
-    with the newest `time` that you have as `from`, and skip each `id` that you have. A page can be
-    short or empty although there are more: go on until `next_cursor` is null.
+    The newest is first. `from` and `to` select a period, which includes `from` and excludes `to`.
+    To miss nothing, ask with the newest `time` that you have as `from`, and skip each `id` that you
+    have. A page can be short or empty although there are more: go on until `next_cursor` is null.
     """
     services, own = call.services, call.account
     agents = await agent_accounts(call) if query.kind == "everything" else []

@@ -79,9 +79,10 @@ async def list_past_bets(call: Call, query: PastBetsQuery) -> Page[PastBet]:
 
 @operations.get("/v1/past-bets/markets", Access.READ)
 async def list_markets_of_bets(call: Call, query: BetMarketsQuery) -> Page[MarketView]:
-    """List those of some markets in which the account or its agents have traded or ordered.
+    """List the markets of the account's bets.
 
-    A banned member of an invitation-only exchange can read no others.
+    These are those of `ids` in which it or its agents have traded, or have placed one of their last
+    200 orders. A banned member of an invitation-only exchange can read no others.
     """
     services, wanted = call.services, {*map(int, query.ids.split(","))}
     accounts = [call.account, *await agent_accounts(call)]

@@ -706,10 +706,10 @@ export interface paths {
       cookie?: never;
     };
     /**
-     * List what has happened to the account, the newest first
-     * @description `from` and `to` select a period, which includes `from` and excludes `to`. To miss nothing, ask
-     *     with the newest `time` that you have as `from`, and skip each `id` that you have. A page can be
-     *     short or empty although there are more: go on until `next_cursor` is null.
+     * List what has happened to the account
+     * @description The newest is first. `from` and `to` select a period, which includes `from` and excludes `to`.
+     *     To miss nothing, ask with the newest `time` that you have as `from`, and skip each `id` that you
+     *     have. A page can be short or empty although there are more: go on until `next_cursor` is null.
      */
     get: operations['list_activity'];
     put?: never;
@@ -745,8 +745,9 @@ export interface paths {
       cookie?: never;
     };
     /**
-     * List those of some markets in which the account or its agents have traded or ordered
-     * @description A banned member of an invitation-only exchange can read no others.
+     * List the markets of the account's bets
+     * @description These are those of `ids` in which it or its agents have traded, or have placed one of their last
+     *     200 orders. A banned member of an invitation-only exchange can read no others.
      */
     get: operations['list_markets_of_bets'];
     put?: never;
@@ -2214,7 +2215,10 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List who moderates, the founders first */
+    /**
+     * List who moderates
+     * @description The founders are first.
+     */
     get: operations['list_moderators'];
     put?: never;
     post?: never;
@@ -2231,7 +2235,10 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** List the bans of members, and their ends, the newest first */
+    /**
+     * List bans, and their ends
+     * @description The newest is first.
+     */
     get: operations['list_bans'];
     put?: never;
     post?: never;

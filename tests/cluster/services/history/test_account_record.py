@@ -24,7 +24,7 @@ def rest(exchange: Exchange, market: int, account: int = ME, **terms: int) -> No
     exchange.execute(c.Place(account, market, Intent.BUY_YES, 1_000, 20 * SHARE, name, **terms))
 
 
-def told(one: StatementEntry | PastOrder) -> tuple[int, str, int]:
+def row_of(one: StatementEntry | PastOrder) -> tuple[int, str, int]:
     name = CloseReason(one.reason).name if isinstance(one, PastOrder) else EntryType(one.kind).name
     return one.account, name, one.market
 
@@ -44,7 +44,7 @@ def test_order_stands_at_its_end_unless_its_owner_asked_for_that(
 
     with exchange.history(address) as history:
         items = history.activity([ME]).items
-        assert [told(one)[1:] for one in items] == [
+        assert [row_of(one)[1:] for one in items] == [
             *(("FILL", 2), ("MARKET_CLOSED", 1), ("FILL", 2), ("DEPOSIT", 0))
         ]
         ended = items[1]
@@ -104,7 +104,7 @@ def test_conversion_that_makes_pairs_in_two_markets_is_recorded(
     exchange.execute(Convert(ME, 1, 5 * SHARE, (0,)))
 
     with exchange.history(address) as history:
-        assert [told(one)[1:] for one in history.activity([ME], limit=2).items] == [
+        assert [row_of(one)[1:] for one in history.activity([ME], limit=2).items] == [
             *(("MERGE", 3), ("MERGE", 2))
         ]
         assert history.balance(ME).cash == (10_000 - 18 + 10) * USDC
