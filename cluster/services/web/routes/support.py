@@ -8,7 +8,7 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client.history.records import PastOrder
+from quorumbook.client.history.records import EntryType, PastOrder, StatementEntry
 from quorumbook.cluster.services.web.flagged_volume import maker_wallet
 from quorumbook.cluster.services.web.http.problems import invalid, not_found
 from quorumbook.cluster.services.web.routes.past_operations import OwnFill, fill_view
@@ -32,6 +32,7 @@ from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("Operator")
 ROWS_SHOWN: Final = 10
+_POSITIONS_SHOWN: Final = 100
 _WALLET: Final = re.compile(r"0x[0-9a-fA-F]{40}")
 
 
@@ -95,16 +96,40 @@ class TitledOrder(msgspec.Struct, frozen=True):
     title: str
 
 
+class UserPosition(msgspec.Struct, frozen=True):
+    """The shares that a user holds in a market, what they have cost, and what they are worth."""
+
+    title: str
+    yes: str
+    no: str
+    cost: str
+    value: str
+
+
+class CashChange(msgspec.Struct, frozen=True):
+    """A fill, a payout or another entry of the statement, with the cash that it has left."""
+
+    time: int
+    what: str
+    title: str | None
+    amount: str
+    cash: str
+
+
 class UserReport(msgspec.Struct, frozen=True):
     """Where a user's money is, the main account's newest orders, and the largest counterparties.
 
     `in_wallet` is USDC that the user has not deposited, and is no part of the total in `funds`.
+    `positions` are the main account's 100 largest, and `payouts` and `changes` its newest.
     """
 
     user: UserView
     funds: dict[str, str]
     in_wallet: str | None
     transfers: list[MoneyMove]
+    positions: list[UserPosition]
+    payouts: list[CashChange]
+    changes: list[CashChange]
     orders: list[TitledOrder]
     counterparties: list[PairView]
     notes: list[str]
@@ -144,7 +169,7 @@ async def search_users(call: Call, query: UserSearch) -> UserMatches:
 
 @operations.get("/v1/operator/users/{wallet}", Access.OPERATOR)
 async def get_user(call: Call) -> UserReport:
-    """Get a user's money, deposits, withdrawals, newest orders and counterparties."""
+    """Get a user's money, deposits, withdrawals, positions, payouts, orders and counterparties."""
     if not _WALLET.fullmatch(call.path["wallet"]):
         raise invalid("wallet", "a wallet is 0x and 40 hexadecimal digits")
     services, wallet = call.services, bytes.fromhex(call.path["wallet"][2:])
@@ -165,6 +190,7 @@ async def get_user(call: Call) -> UserReport:
         {place: money_text(amount) for place, amount in funds.sums().items()},
         None if funds.in_wallet is None else money_text(funds.in_wallet),
         _moves(funds),
+        *await _bets(services, account),
         await _titled(services, [*orders.items]),
         [*map(pair_view, pairs)],
         funds.warnings,
@@ -221,6 +247,41 @@ def _moves(funds: Funds) -> list[MoneyMove]:
         )
         for transfer in funds.transfers
     ]
+
+
+async def _bets(
+    services: Services, account: int
+) -> tuple[list[UserPosition], list[CashChange], list[CashChange]]:
+    """Return an account's positions, its payouts, and all changes of its cash."""
+    held, paid, changed = await asyncio.gather(
+        services.past.ask(lambda history: history.positions(account, with_closed=False)),
+        services.past.ask(
+            lambda history: history.entries(account, kind=EntryType.REDEEM, limit=ROWS_SHOWN)
+        ),
+        services.past.ask(lambda history: history.entries(account, limit=2 * ROWS_SHOWN)),
+    )
+    held = sorted(held, key=lambda position: -position.value)[:_POSITIONS_SHOWN]
+    markets = {one.market for one in held} | {one.market for one in (*paid.items, *changed.items)}
+    titles = await services.past.read(partial(read_titles, markets=[*markets]))
+    names = {market: title.whole for market, title in titles.items()}
+
+    def change(entry: StatementEntry) -> CashChange:
+        kind = EntryType(entry.kind)
+        what = "payout" if kind is EntryType.REDEEM else kind.name.lower().replace("_", " ")
+        amounts = money_text(entry.amount), money_text(entry.cash)
+        return CashChange(entry.stamp_ns // MS, what, names.get(entry.market), *amounts)
+
+    positions = [
+        UserPosition(
+            names.get(one.market, "parlay"),
+            shares_text(one.yes),
+            shares_text(one.no),
+            money_text(one.yes_cost + one.no_cost),
+            money_text(one.value),
+        )
+        for one in held
+    ]
+    return positions, [*map(change, paid.items)], [*map(change, changed.items)]
 
 
 async def _titled(services: Services, orders: list[PastOrder]) -> list[TitledOrder]:

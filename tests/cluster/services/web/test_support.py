@@ -185,6 +185,25 @@ def test_wash_trades_are_flagged_and_do_not_lift_their_event(venue: Venue, tmp_p
     assert (listed["title"], listed["volume"]) == ("Washed?", 1_500 * USDC)
 
 
+def test_support_sees_the_payout_that_explains_a_users_cash(venue: Venue) -> None:
+    market, buyer = venue.open_market("Paid out"), venue.trader()
+    offer(venue.trader(), market, "no", "0.45", "10")
+    offer(buyer, market, "yes", "0.55", "10")
+    reader, account = reader_on_the_site(venue), buyer("GET", "/v1/session").json["account"]
+    wallet = as_reader(venue, "account", "show", str(account))["address"]
+    type_in(venue.terminal, "market", "close", str(market))
+    type_in(venue.terminal, "resolution", "propose", str(market), "1")
+
+    wait_until(lambda: reader("GET", f"/v1/operator/users/{wallet}").json["payouts"])
+
+    report = reader("GET", f"/v1/operator/users/{wallet}").json
+    (payout,) = report["payouts"]
+    assert (payout["what"], payout["amount"]) == ("payout", "10")
+    assert "Paid out" in payout["title"]
+    assert (payout["cash"], report["positions"]) == (report["funds"]["free"], [])
+    assert [change["amount"] for change in report["changes"][:2]] == ["10", "-5.5"]
+
+
 def test_gas_of_the_settlers_reaches_the_report(venue: Venue) -> None:
     reader = reader_on_the_site(venue)
 
@@ -214,6 +233,8 @@ def test_support_finds_a_user_and_the_book_that_an_order_met_on_the_page(
     expect(page.get_by_role("heading", name=f"({name})")).to_be_visible()
     expect(page.get_by_role("region", name="Counterparties")).to_contain_text("$10.00")
     expect(page.get_by_role("region", name="Deposits and withdrawals")).to_contain_text("credited")
+    expect(page.get_by_role("region", name="Positions")).to_contain_text("$5.50")
+    expect(page.get_by_role("region", name="Newest changes")).to_contain_text("$5.50")
     page.get_by_role("button", name="Owls <b>win</b>").click()
     expect(page.locator("support-order")).to_contain_text("Limit 70¢")
     expect(page.get_by_role("region", name="The book of YES")).to_contain_text("55¢")

@@ -118,6 +118,25 @@ export class SupportUser extends View {
       shares(order.filled),
       order.state,
     ]);
+    const positions = report.positions.map(({ title, yes, no, cost, value }) => [
+      title,
+      shares(yes),
+      shares(no),
+      dollars(cost),
+      dollars(value),
+    ]);
+    const changes = (title: string, all: Schemas['CashChange'][]): unknown =>
+      table(
+        title,
+        ['Market', 'Time', 'What', 'Amount', 'Cash afterwards'],
+        all.map((change) => [
+          change.title ?? '–',
+          when(change.time),
+          change.what,
+          dollars(change.amount),
+          dollars(change.cash),
+        ]),
+      );
     return html`<h3>${userName(user)}</h3>
       <p><code>${user.wallet}</code></p>
       <dl class="totals">${Object.entries(PLACES).map(([place, name]) => figure(name, dollars(funds[place]!)))}</dl>
@@ -128,6 +147,8 @@ export class SupportUser extends View {
       }
       ${notesView(report.notes)}
       ${table('Deposits and withdrawals', ['What', 'Amount', 'Stage', 'Transaction'], transfers)}
+      ${table('Positions', ['Market', 'YES', 'NO', 'Cost', 'Worth'], positions)}
+      ${changes('Newest payouts', report.payouts)} ${changes('Newest changes of the cash', report.changes)}
       ${table('Newest orders', ['Market', 'Placed', 'What', 'Limit', 'Filled', 'State'], orders)}
       ${pairsView('Counterparties', report.counterparties, false)}`;
   }
