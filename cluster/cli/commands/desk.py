@@ -5,10 +5,12 @@ from pathlib import Path
 
 import click
 
+from quorumbook.client import ClientError
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.office_work import at_office
 from quorumbook.cluster.cli.commands.reporting.output_options import json_option
 from quorumbook.cluster.runtime.output.console import print_json, print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 
 
 @click.command("desk", short_help="open a page on this computer that runs markets")
@@ -24,6 +26,7 @@ def command(*, no_browser: bool, data: Path, as_json: bool) -> None:
     Example: quorumbook desk
     """
     from quorumbook.cluster.cli.desk.serving import serve
+    from quorumbook.cluster.operations.deploy.maker import ensure_maker
 
     def announce(link: str) -> None:
         if as_json:
@@ -36,6 +39,11 @@ def command(*, no_browser: bool, data: Path, as_json: bool) -> None:
             )
 
     folder = data.absolute()
+    try:
+        for line in ensure_maker(folder):
+            print_lines(line, err=True)
+    except (DeploymentError, ClientError) as error:  # A dispute must not wait for the maker.
+        print_lines(f"warning: the market maker does not run: {error}", err=True)
     with suppress(KeyboardInterrupt):
         at_office(
             data, lambda office: serve(office, folder, announce, opens_browser=not no_browser)

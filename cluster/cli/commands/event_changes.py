@@ -122,15 +122,17 @@ def postpone(
 @click.command("add", short_help="add a late team to a tournament")
 @_event_argument
 @click.argument("name")
+@click.option("--price", type=PRICE, help="Where the maker starts. Default: as an average team.")
 @yes_option
 @_acts
-def add(event: int, name: str, *, yes: bool, data: Path) -> Result:
+def add(event: int, name: str, *, price: int | None, yes: bool, data: Path) -> Result:
     """Give the next spare place of EVENT to the team NAME, and open its market.
 
-    Example: quorumbook event add 1 Herons
+    Example: quorumbook event add 1 Herons --price 0.2
     """
     del yes
-    return act(data, partial(changes.plan_late_team, event=event, name=name), "Add this team?")
+    plan = partial(changes.plan_late_team, event=event, name=name, price=price or 0)
+    return act(data, plan, "Add this team?")
 
 
 @click.command("dispute", short_help="stop a proposed result from being paid")

@@ -4,7 +4,6 @@ import asyncio
 import re
 from contextlib import closing
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -56,8 +55,8 @@ def command() -> None:
     """
 
 
-@command.command("run", short_help="quote in the markets of a file until stopped")
-@click.argument("file", type=_FILE)
+@command.command("run", short_help="quote until stopped")
+@click.argument("file", type=click.Path(dir_okay=False), default="")
 @wallet_option
 @click.option(
     "--vault",
@@ -78,7 +77,7 @@ def command() -> None:
 @json_option
 def run(
     *,
-    file: Path,
+    file: str,
     wallet: Path | None,
     vault: tuple[int, bytes] | None,
     ledger: Path | None,
@@ -88,23 +87,28 @@ def run(
     data: Path,
     as_json: bool,
 ) -> None:
-    """Keep orders in each market of FILE that has `liquidity`, until stopped.
+    """Keep orders in each market that has `liquidity` in FILE or from the desk, until stopped.
 
     It may be killed at any time. A new process takes over from an old one with the same wallet.
     Use the wallet's account for nothing else: its positions are the maker's prices.
 
     Example: quorumbook maker run markets.toml
     """
+    from quorumbook.cluster.operations.deploy.maker import top_up_here
     from quorumbook.cluster.runtime.service.logs import log_to_output
     from quorumbook.cluster.runtime.service.running import until_stopped
     from quorumbook.cluster.services.markets.accepted import read_file_in_use, with_removed_rows
+    from quorumbook.cluster.services.markets.file import MarketsFile
     from quorumbook.cluster.services.markets.maker.maker import MakerStatus
     from quorumbook.cluster.services.markets.maker.metrics import MakerMetrics
     from quorumbook.cluster.services.markets.maker.running import Exchange, make_markets
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
-        markets = _with_house(data, with_removed_rows(data, read_file_in_use(data, file)))
+        markets = MarketsFile(Path())
+        if file:
+            in_use = read_file_in_use(data, Path(file))
+            markets = _with_house(data, with_removed_rows(data, in_use))
         wallet = wallet or wallet_file(data)
         owner, ledger = Wallet.load(wallet), ledger or wallet.with_suffix(".ledger.json")
         exchange = Exchange(nodes, authorities, vault or (0, NO_VAULT))
@@ -114,7 +118,15 @@ def run(
         if markets.parlays:
             exchange = exchange._replace(database=history_address(data))
         status = MakerStatus()
-        work = partial(make_markets, exchange, owner, markets, status, ledger)
+
+        async def work() -> None:
+            funding = asyncio.create_task(top_up_here(data, owner.address))
+            try:
+                await make_markets(exchange, owner, markets, status, ledger)
+            finally:
+                funding.cancel()
+                await asyncio.wait([funding])
+
         asyncio.run(until_stopped(work, MakerMetrics(status), metrics))
 
 

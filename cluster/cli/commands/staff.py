@@ -183,11 +183,24 @@ def limits(*, collateral: int | None, maker_budget: int | None, data: Path) -> R
         found = read(data, lambda client: client.queries.staff_limits())
     else:
         found = trade(data, change)
+    lines = _lines_about_maker(data) if maker_budget else []
     return Result(
         {f"{name}_micro_usdc": amount for name, amount in found._asdict().items()},
         f"in 24 hours, staff have decided {money(found.decided)} of {money(found.collateral)}",
         f"they have given the maker {money(found.funded)} of {money(found.maker_budget)}",
+        *lines,
     )
+
+
+def _lines_about_maker(data: Path) -> list[str]:
+    """Start the maker that staff can now fund, or say how to get one."""
+    from quorumbook.cluster.operations.deploy.maker import ensure_maker
+
+    with failures_explained(ClientError):
+        lines = ensure_maker(data.absolute())
+    if not any(read(data, lambda client: client.queries.maker()).address):
+        lines.append("there is no market maker yet: apply the public file with `maker` in [hosts]")
+    return lines
 
 
 @command.command("maker", short_help="name the market maker that staff can fund")

@@ -21,6 +21,7 @@ from quorumbook.cluster.runtime.output.error_hints import advised
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.services.markets.file import read_form, read_upload
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.waiting import end_signature
 from quorumbook.cluster.services.web.http.headers import combine
 from quorumbook.cluster.services.web.http.json_input import JsonDecoder
 from quorumbook.cluster.services.web.http.page_headers import PAGE_HEADERS
@@ -96,12 +97,19 @@ class Upload(_Call):
 
 
 class Sign(_Call):
-    """Sends what a review or a preview has shown. No other call changes anything."""
+    """Sends what a review or a preview has shown."""
 
     ticket: str
 
 
-_AnyCall = Person | Needs | Log | Search | Event | Plan | Read | Form | Upload | Sign
+class End(_Call):
+    """Withdraws this person's signature, or refuses another's. That pays nobody."""
+
+    id: str
+    is_own: bool
+
+
+_AnyCall = Person | Needs | Log | Search | Event | Plan | Read | Form | Upload | Sign | End
 _CALLS: Final[JsonDecoder[_AnyCall]] = JsonDecoder(_AnyCall)  # type: ignore[arg-type]
 
 
@@ -187,6 +195,10 @@ class Desk:
             case Sign(ticket):
                 async with self._signing:
                     return await signatures.sign(office, ticket)
+            case End(action_id, is_own):
+                async with self._signing:
+                    await end_signature(office, action_id, is_own=is_own)
+                return {}
             case _:
                 assert_never(call)
         return await work

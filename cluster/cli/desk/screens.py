@@ -28,11 +28,14 @@ from quorumbook.cluster.services.markets.life.reviews import (
     evidence_with,
 )
 from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
+from quorumbook.cluster.services.markets.maker.funding import cash_for_rows
+from quorumbook.cluster.services.markets.maker.log_terms import first_offers
 from quorumbook.cluster.services.markets.model import MarketPlan, Terms
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 Json = dict[str, object]
 _ROWS: Final = 100
+_CENT: Final = 10_000
 
 _RESUMED: Final = (
     "unfinished markets keep the terms, rules and funding that the interrupted listing has set"
@@ -117,6 +120,7 @@ async def log_screen(office: Office) -> Json:
             "at": at_text(act.at_ns),
             "people": act.people,
             "deed": act.deed,
+            "market": act.market_name,
             "event": act.event,
             "title": act.event_name,
             "times": act.times,
@@ -143,6 +147,7 @@ def review_json(found: Review) -> Json:
     return {
         "title": found.title,
         "effects": found.effects,
+        "window_seconds": found.window_seconds,
         "payouts": payouts,
         "total": usdc(sum(payout.to_yes + payout.to_no for payout in found.payouts)),
         "evidence": found.evidence,
@@ -152,7 +157,7 @@ def review_json(found: Review) -> Json:
     }
 
 
-def listing_json(planned: Import, currency: str) -> Json:
+def listing_json(planned: Import, currency: str, least_window: int) -> Json:
     """Return the markets that a listing would create or finish, as they were understood."""
     events = [
         {
@@ -160,9 +165,14 @@ def listing_json(planned: Import, currency: str) -> Json:
             "joins": listing.event and (listing.event.number, listing.event.name),
             "is_exclusive": listing.plan.exclusive,
             "spare": sum(not market.title for market in markets),
-            "markets": [_planned_json(market) for market in markets if market.title],
+            "markets": [
+                _planned_json(market, offers.get(market.name), least_window)
+                for market in markets
+                if market.title
+            ],
         }
         for listing in planned.listings
+        for offers in [first_offers(listing.plan)]
         if (
             markets := [
                 market
@@ -176,6 +186,7 @@ def listing_json(planned: Import, currency: str) -> Json:
         "summary": planned.summary("new", currency),
         "notes": [*planned.notes, *[_RESUMED] * is_resumed],
         "events": events,
+        "cash": usdc(cash_for_rows(planned.new)),
     }
 
 
@@ -270,8 +281,9 @@ def _other_terms(market: MarketPlan) -> str:
     return ", ".join(text for is_set, text in named if is_set)
 
 
-def _planned_json(market: MarketPlan) -> Json:
+def _planned_json(market: MarketPlan, offer: tuple[int, int] | None, least_window: int) -> Json:
     terms = market.terms
+    price, bet = offer or (terms.price or 0, 0)
     return {
         "title": market.title,
         "rules": market.texts.rules,
@@ -281,8 +293,9 @@ def _planned_json(market: MarketPlan) -> Json:
         "opens": time_json(market.opens_ns),
         "starts": time_json(market.starts_ns),
         "closes": time_json(market.closes_ns),
-        "price": terms.price or 0,
+        "price": price,
+        "largest_bet": usdc(bet - bet % _CENT),
         "liquidity": usdc(terms.liquidity),
         "fees_bps": (terms.taker_fee_bps, terms.maker_fee_bps),
-        "challenge_seconds": terms.challenge_ns // NANOSECONDS_PER_SECOND,
+        "challenge_seconds": max(least_window, terms.challenge_ns // NANOSECONDS_PER_SECOND),
     }

@@ -12,10 +12,11 @@ from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.life.actions import Action
 from quorumbook.cluster.services.markets.life.listings import preview_listing, publish_listing
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
-from quorumbook.cluster.services.markets.life.reviews import Review, review
+from quorumbook.cluster.services.markets.life.reviews import Review, review, staff_window
 from quorumbook.cluster.services.markets.life.signing import sign
 from quorumbook.cluster.services.markets.life.waiting import find_waiting
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.limits import Limit
 
 _READING_SECONDS: Final = 900
 _KEPT: Final = 16
@@ -67,11 +68,13 @@ class Signatures:
     async def show_listing(self, office: Office, file: MarketsFile) -> Json:
         """Return what listing a file would create."""
         planned = await preview_listing(office, file, currency=self._currency)
-        shown = listing_json(planned, self._currency)
+        least = (await office.queries.status()).limits[Limit.CHALLENGE_SECONDS]
+        least = await staff_window(office) if office.is_staff else least
+        shown = listing_json(planned, self._currency, least)
 
         async def send(office: Office) -> Json:
             now = await preview_listing(office, file, currency=self._currency)
-            if listing_json(now, self._currency)["events"] != shown["events"]:
+            if listing_json(now, self._currency, least)["events"] != shown["events"]:
                 raise RefusedError("somebody has listed some of these markets meanwhile")
             return {"events": await publish_listing(office, planned)}
 

@@ -160,10 +160,12 @@ class Add(_Step):
     """Gives a spare place to a late team."""
 
     name: str
+    price: str = ""
 
     async def plan(self, office: Office) -> Action:
         """Return its action."""
-        return await changes.plan_late_team(office, self.event, self.name)
+        price = _read(cells.read_price, self.price) if self.price else 0
+        return await changes.plan_late_team(office, self.event, self.name, price)
 
 
 class Fund(_Step):

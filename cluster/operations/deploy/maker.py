@@ -3,14 +3,16 @@
 DATA/maker/   wallet.key, which owns its account, and the process's log
 """
 
+import asyncio
 from functools import partial
 from pathlib import Path
+from typing import Final
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.client.wallet import Wallet
 from quorumbook.cluster.operations.deploy.history import start_history
-from quorumbook.cluster.operations.deploy.programs import MAKER
+from quorumbook.cluster.operations.deploy.programs import GRANTER, MAKER
 from quorumbook.cluster.operations.deploy.saved_file import read_saved
 from quorumbook.cluster.operations.deploy.starter import start_program
 from quorumbook.cluster.operations.public_file.exchange_file import (
@@ -19,17 +21,20 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     mistakes_error,
 )
 from quorumbook.cluster.operations.public_file.file_checks import errors_of_house_limit
-from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
+from quorumbook.cluster.runtime.local.deployment import Deployment, holds_cluster, open_deployment
 from quorumbook.cluster.runtime.local.secret_files import create, make_folder, replace
+from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.console import currency_in, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.deposits import credit, open_account
 from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, missing_votes
 from quorumbook.cluster.runtime.venue.roles import agree
+from quorumbook.cluster.services.markets.accepted import accepted_file, with_removed_rows
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.maker.funding import Cash, cash_needed
 from quorumbook.cluster.services.markets.maker.house.cash import moved_cash
+from quorumbook.cluster.services.markets.maker.shortfall import keep_funded
 from quorumbook.cluster.services.markets.maker.wallet import maker_address, wallet_file
 from quorumbook.cluster.services.markets.sports.parlay_settings import (
     IN_MARKETS_FILE,
@@ -41,14 +46,49 @@ from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
+_FIRST_DEPOSIT: Final = 10_000_000
+"""It opens the account of a maker that has no work yet."""
 
-def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
-    """Fund and start the maker if the file has liquidity; return lines for the user.
+
+def start_maker(deployment: Deployment, file: MarketsFile | None) -> list[str]:
+    """Fund and start the maker if it has work; return lines for the user.
 
     Test money is topped up to what the file needs. Raises DeploymentError.
     """
-    if not cash_needed(file):
+    if file and cash_needed(file):
+        return _start(deployment, file)
+    # Whoever could give it work at the desk has created its wallet.
+    address = maker_address(deployment.root)
+    has_work = address and read(deployment.root, partial(_is_fundable, address=address))
+    return _start(deployment, None) if has_work else []
+
+
+def ensure_maker(root: Path) -> list[str]:
+    """Start the maker for people who can fund it, if the exchange runs here and has none.
+
+    Return lines for the user. Raises DeploymentError.
+    """
+    if not holds_cluster(root) or (deployment := open_deployment(root)).is_spread:
         return []
+    if any(found(root, [MAKER.pattern]).values()):
+        return []
+    named = read(root, lambda client: client.queries.maker()).address
+    if any(named) and named != maker_address(root):
+        return []  # The operators run another one.
+    file = accepted_file(root)
+    file = file and with_removed_rows(root, file)
+    return _start(deployment, file if file and cash_needed(file) else None)
+
+
+async def _is_fundable(client: Client, address: bytes) -> bool:
+    queries = client.queries
+    if (await queries.maker()).address != address:
+        return False
+    is_funded = any(funding.price for funding in await queries.fundings())
+    return is_funded or (await queries.staff_limits()).maker_budget > 0
+
+
+def _start(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     start_history(deployment)  # `maker report` reads it.
     root, key = deployment.root, wallet_file(deployment.root)
     make_folder(key.parent)
@@ -57,10 +97,11 @@ def start_maker(deployment: Deployment, file: MarketsFile) -> list[str]:
     address = Wallet.load(key).address
     make_folder(root / "web")
     replace(root / "web" / "maker.address", f"0x{address.hex()}\n".encode())  # for its revenue page
-    parlays = house_in(root) or file.parlays
-    lines = fund_maker(root, address, cash_needed(file), parlays)
+    parlays = (house_in(root) or file.parlays) if file else None
+    first = _FIRST_DEPOSIT * has_test_money(root)
+    lines = fund_maker(root, address, cash_needed(file) if file else first, parlays)
     lines += _vote(root, address, parlays.open_parlays if parlays else 0)
-    start_program(deployment, MAKER, markets=file.path)
+    start_program(deployment, MAKER, markets=file.path if file else "")
     return lines
 
 
@@ -127,10 +168,33 @@ def maker_cash(root: Path) -> Cash | None:
 
 def is_topped_up(root: Path, file: MarketsFile) -> bool:
     """Return whether `start_maker` can give the maker all that a file needs, in test money."""
+    return has_test_money(root) and cash_needed(file) <= _largest_deposit(root)
+
+
+def has_test_money(root: Path) -> bool:
+    """Return whether this machine can create the money of its cluster."""
     vault = bound_vault(root)
-    if vault is not None and not vault.usdc:
-        return False
-    return cash_needed(file) <= _largest_deposit(root)
+    return vault is None or bool(vault.usdc)
+
+
+async def top_up_here(root: Path, wallet: bytes) -> None:
+    """Keep a maker with this wallet funded, if it is that of an exchange with test money here."""
+    is_own = holds_cluster(root) and not open_deployment(root).is_spread
+    if not (is_own and maker_address(root) == wallet and has_test_money(root)):
+        return
+    if found(root, [GRANTER.pattern]):  # It tops up play money.
+        return
+
+    def give(address: bytes, amount: int) -> None:
+        if address == wallet:
+            cash = maker_cash(root) or Cash()
+            fund_maker(root, address, cash.free + cash.locked + amount, None)
+
+    client = Client.local(root)
+    try:
+        await keep_funded(client, partial(asyncio.to_thread, give))
+    finally:
+        await client.close()
 
 
 def _largest_deposit(root: Path) -> int:

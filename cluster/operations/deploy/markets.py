@@ -78,6 +78,8 @@ def run_markets(
     root, lines = deployment.root, []
     path = file.path if file else remembered_file(root)
     if path is None:
+        with _warning("the market maker does not run"):
+            return start_maker(deployment, None)
         return []
     try:
         if file or not only_accepted:

@@ -277,7 +277,7 @@ class _Applying:
         mistakes += named_files.mistakes_in_files(file, settings.files)
         old = set(file_checks.errors_of_limits(self._current.file))
         mistakes += set(file_checks.errors_of_limits(file)) - old
-        if file.parlays and not self._own.agreement.maker:
+        if file.parlays and not (self._own.agreement.maker and self._file.markets):
             mistakes.append(("parlays", "the house is a part of the maker: add a markets file"))
         most = max(Counter(file.hosts.resolvers).values(), default=0)
         if file.has_vault and most >= limits_of(file)[Limit.RESOLVER_QUORUM]:

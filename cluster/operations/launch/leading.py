@@ -398,8 +398,8 @@ class _Leading:
         yield from until_done("the exchange", step)
         if not self._vault and not proposal.restore and (maker := progress.agreement.maker):
             markets = markets_of(proposal)
-            assert markets is not None
-            fund = partial(fund_maker, self._data, maker, cash_needed(markets), self._file.house)
+            needed = cash_needed(markets) if markets else 0
+            fund = partial(fund_maker, self._data, maker, needed, self._file.house)
             for line in (yield from retried("the exchange", fund)):
                 self._person.tell(line)
 

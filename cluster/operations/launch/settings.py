@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.cluster.operations.deploy.plan import Facts, Markets
+from quorumbook.cluster.operations.deploy.programs import MAKER
 from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Secrets, digest_of
 from quorumbook.cluster.operations.launch.safes import AUTHORITIES, write_files
 from quorumbook.cluster.operations.launch.waiting import RefusedError
@@ -64,7 +65,8 @@ def scratch_in(folder: Path, name: str = "scratch") -> Iterator[Path]:
 
 def needs_of(proposal: Proposal, vault: str = "") -> dict[str, Needs]:
     """Return the plan of each server. Raises DeploymentError for a wrong markets file."""
-    file, markets = proposal.file, Markets()
+    file = proposal.file
+    markets = Markets(hosts={MAKER.name: file.hosts.of(MAKER.host_key)})
     if found := markets_of(proposal):
         name = name_on_machines(found)
         follows = maker_settings(found.maker).follow or found.follows_prices

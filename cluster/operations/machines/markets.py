@@ -33,7 +33,7 @@ def place_markets(markets: MarketsFile, file: ExchangeFile) -> dict[str, tuple[s
     quorum, placed = quorum_of(markets, least), {}
     for kind, count, what in (
         (SCHEDULER, bool(markets.templates), "[[series]] or [[matches]]"),
-        (MAKER, bool(cash_needed(markets)), "`liquidity`"),
+        (MAKER, bool(hosts.maker or cash_needed(markets)), "`liquidity`"),
         (RESOLVER, has_sources * max(COUNT, quorum), "source that resolvers read"),
     ):
         if hosts.of(kind.host_key) and not count:

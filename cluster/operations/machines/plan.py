@@ -217,7 +217,7 @@ def _add(needs: Needs, process: Process, facts: Facts) -> None:
             needs.key_files.append(key._replace(name=name, file=place, made_on=maker))
     if kind.has_database and kind is not MAKER:  # Its role can read nothing that a command needs.
         needs.login = needs.login or login_of(file, kind.name)
-    if kind in OF_MARKETS:
+    if kind in OF_MARKETS and markets.name:
         names = markets.files if kind is SCHEDULER else [markets.name]
         needs.markets = {**needs.markets, **{name: markets.files[name] for name in names}}
     if kind is WEBHOOKS:
@@ -240,7 +240,9 @@ def _variables(facts: Facts, process: Process) -> Table:
         values[location.VARIABLE] = login_of(file, kind.name)
     if kind is BACKUP:
         values |= _bucket(facts)
-    if kind in OF_MARKETS:
+    if kind is MAKER and not facts.markets.name:
+        values["MARKETS"] = ""  # It quotes only what the log funds.
+    elif kind in OF_MARKETS:
         reads_all = kind is RESOLVER or (kind is MAKER and facts.markets.maker_follows)
         values["sources"] = SOURCES if reads_all else MATCH_SOURCES
         values["MARKETS"] = f"{MARKETS_FOLDER}/{facts.markets.name}"

@@ -82,7 +82,7 @@ class Hosts(msgspec.Struct, frozen=True, kw_only=True):
     scheduler: str = ""
     """The server that lists series and matches. The default is the recorder's."""
     maker: str = ""
-    """The server of the market maker. The default is the recorder's."""
+    """The server of the market maker. If a markets file needs one, by default the recorder's."""
     claimer: str = ""
     """The server that pays the gas of users' deposits and withdrawals.
 
@@ -618,7 +618,7 @@ def _of_hosts(exchange: ExchangeFile) -> Iterator[Mistake]:
         yield "hosts.web", "name at least one"
     elif not is_address(hosts.proxy):
         yield "hosts.proxy", f"web processes know the proxy by its IP address: give {hosts.proxy}'s"
-    for name in ("scheduler", "maker", "resolvers"):
+    for name in ("scheduler", "resolvers"):
         if getattr(hosts, name) and not exchange.markets:
             yield f"hosts.{name}", "it needs `markets`, the path of a markets file"
 

@@ -120,7 +120,9 @@ def _with_real_money(file: ExchangeFile) -> Iterator[Mistake]:
             yield f"vault.{name}", f"this means {amount:,} USDC, permanently. The most is {most:,}"
     if vault.least_cap < vault.least_amount:
         yield "vault.least_cap", "the daily limit is below `least_amount`"
-    for name in ("resolvers", "scheduler", "maker") if file.markets else ():
+    for name in ("resolvers", "scheduler", "maker"):
+        if not file.markets and not getattr(file.hosts, name):
+            continue
         chosen = getattr(file.hosts, name) or file.hosts.recorder
         if set(file.hosts.nodes).intersection([chosen] if isinstance(chosen, str) else chosen):
             yield (
@@ -214,6 +216,7 @@ def _warnings_of_database(file: ExchangeFile) -> Iterator[Mistake]:
     places["the alerts"] = {hosts.prometheus}
     if file.markets:
         places["the scheduler"] = {hosts.scheduler or hosts.recorder}
+    if file.markets or hosts.maker:
         places["the maker"] = {hosts.maker or hosts.recorder}
     for host in hosts.databases:
         if lost := [name for name, at in places.items() if at == {host}]:

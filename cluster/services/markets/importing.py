@@ -52,6 +52,8 @@ class Import:
     pictures: dict[str, bytes] = field(default_factory=dict)
     unserved: list[str] = field(default_factory=list)
     """The notes about rows that resolvers and the market maker would not find."""
+    missing_cash: int = 0
+    """The deposit that the exchange's maker needs with the new rows, if a preview has asked."""
 
     @property
     def new(self) -> list[tuple[EventPlan, MarketPlan]]:
@@ -61,7 +63,9 @@ class Import:
     @property
     def liquidity(self) -> int:
         """The most that the maker may lose in them."""
-        return sum(market.terms.liquidity for _, market in self.new)
+        return sum(
+            market.terms.liquidity for event, market in self.new if market not in event.spares
+        )
 
     def summary(self, verb: str, currency: str = "USDC") -> str:
         """Return a line that counts the markets. Call it before the import runs."""

@@ -33,14 +33,16 @@ from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
 from quorumbook.cluster.runtime.service.running import until_stopped
 from quorumbook.cluster.runtime.service.source import Source
 from quorumbook.cluster.runtime.service.steps import watched_step
-from quorumbook.cluster.runtime.venue.deposits import open_account
+from quorumbook.cluster.runtime.venue.deposits import credit, open_account
 from quorumbook.cluster.runtime.venue.play_money import play_currency
 from quorumbook.cluster.runtime.venue.trading_rules import require_known_rules
+from quorumbook.cluster.services.markets.maker.shortfall import keep_funded
 from quorumbook.cluster.services.play.moderation.actions import ACTIONS
 from quorumbook.cluster.services.play.moderation.announcer import Announcer
 from quorumbook.cluster.services.play.moderation.jobs import run_requests
 from quorumbook.cluster.services.play.moderation.quotes import QuestionMaker
 from quorumbook.node.domain.codes import Code
+from quorumbook.node.domain.limits import Limit
 
 PREFIX: Final = "quorumbook_granter"
 LOOK_SECONDS: Final = 0.25
@@ -177,6 +179,14 @@ def _work(transaction: Transaction) -> tuple[int, list[Waiting]]:
     return read_settings(transaction).grant, waiting_users(transaction, _AT_ONCE)
 
 
+async def _top_up(client: Client, maker: bytes, amount: int) -> None:
+    """Credit play money to the maker that quotes the markets of the desk."""
+    account = await client.queries.account_at(maker)
+    number = account.number if account else await open_account(client, maker)
+    most = (await client.queries.status()).limits[Limit.DEPOSIT_AMOUNT]
+    await credit(client, number, min(amount, most))
+
+
 async def _run_all(exchange: Source, client: Client, store: Store, status: GranterStatus) -> None:
     """Run the granter and its other work, until one of them raises an error."""
     tasks = [asyncio.create_task(Granter(client, store, status).run())]
@@ -187,6 +197,7 @@ async def _run_all(exchange: Source, client: Client, store: Store, status: Grant
             parts = (QuestionMaker(exchange, client, store), Announcer(client, store))
             status.parts = [one.trouble for one in parts]
             tasks += [asyncio.create_task(one.run()) for one in parts]
+            tasks.append(asyncio.create_task(keep_funded(client, partial(_top_up, client))))
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         done.pop().result()
     finally:

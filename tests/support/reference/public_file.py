@@ -63,7 +63,7 @@ def with_differences(file: ExchangeFile, differences: Differences) -> ExchangeFi
             file.hosts,
             database_url=differences.database[0],
             web=file.hosts.web * differences.web_processes,
-            maker=_RESOLVERS[1] if differences.parlays else file.hosts.maker,
+            maker=_RESOLVERS[1] if differences.parlays or differences.maker else file.hosts.maker,
             resolvers=_RESOLVERS if has_sources else (),
         ),
         vault=structs.replace(file.vault, withdrawal_delay=delay),

@@ -5,6 +5,7 @@ Each plan only reads. It raises RefusedError for a request that does not fit the
 
 from collections.abc import Mapping, Sequence
 from functools import partial
+from typing import Final
 
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.pipelining import together
@@ -25,12 +26,19 @@ from quorumbook.cluster.services.markets.life.contradictions import (
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question, chosen_markets, read_family
 from quorumbook.cluster.services.markets.life.situations import halts_by_market, read_for_step
-from quorumbook.cluster.services.markets.maker.log_terms import require_budget, starting_prices
+from quorumbook.cluster.services.markets.maker.log_terms import (
+    first_teams,
+    require_budget,
+    starting_prices,
+)
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import MAX_PRICE, MAX_SUPPLY, MIN_PRICE, PRICE_SCALE
 from quorumbook.node.protocol.command_frames import CommandFrames
+
+_LATE_PRICES: Final = (100, 9_000)
+"""Beyond these, a late team would leave the books very thin."""
 
 
 async def plan_halt(office: Office, event: int, markets: Sequence[str] = ()) -> Action:
@@ -136,8 +144,12 @@ async def plan_postponement(
     return action
 
 
-async def plan_late_team(office: Office, event: int, name: str) -> Action:
-    """Give the next spare place of a tournament a name, and open it."""
+async def plan_late_team(office: Office, event: int, name: str, price: int = 0) -> Action:
+    """Give a spare place of a tournament a name, and open it.
+
+    Where the maker quotes, the first signature funds the team like the others, at `price` or else
+    as an average team. The log keeps that price, so the second person reads it there.
+    """
     name = plain_name(plain_text(name, "the name"))
     if not name or len(name.encode()) > NAME_SIZE:
         raise RefusedError(f"the name of a late team has 1 to {NAME_SIZE} bytes")
@@ -146,10 +158,40 @@ async def plan_late_team(office: Office, event: int, name: str) -> Action:
         if name_key(market.name) == name_key(name):
             advice = ", which is out: add it under another name" * (market.state in RESOLVED)
             raise RefusedError(f"the event has {question.name(market.number)}{advice}")
+    require_trading_rival(question)
     spare = [market for market in question.alive if not market.name]
     if not spare:
         raise RefusedError(f"event {event} has no spare place; `spare` in its file makes them")
-    return Action((Command.of(lambda frames: frames.outcome_add(spare[0].number, name)),))
+    funded = {one.market: one for one in await office.queries.fundings(event) if one.price}
+    if price and not funded:
+        raise RefusedError("the maker does not quote here: add the team without a price")
+    if price and not _LATE_PRICES[0] <= price <= _LATE_PRICES[1]:
+        raise RefusedError("the starting price of a late team is from 0.01 to 0.90")
+    if price and not first_teams({market: one.price for market, one in funded.items()}):
+        raise RefusedError("its spare places were listed with a price: add the team without one")
+    # A place keeps the price of a signature that has ended, so that place comes first.
+    priced = [market.number for market in spare if market.number in funded]
+    fitting = [number for number in priced if price in {0, funded[number].price}]
+    fitting += [market.number for market in spare if market.number not in funded]
+    if not fitting:
+        raise RefusedError("each spare place has another price for good: add the team without one")
+    number, found = fitting[0], list[Command]()
+    if funded and number not in funded:
+        teams = sum(bool(market.name) for market in question.unsettled)
+        price = price or max(_LATE_PRICES[0], PRICE_SCALE // (teams + 1))
+        liquidity = max(one.liquidity for one in funded.values())
+        await require_budget(office.client, liquidity)
+        found.append(Command.of(lambda frames: frames.maker_fund(number, price, liquidity)))
+    return Action((*found, Command.of(lambda frames: frames.outcome_add(number, name))))
+
+
+def require_trading_rival(question: Question) -> None:
+    """Raise RefusedError if a late team would open while all other teams are halted."""
+    states = {market.state for market in question.alive if market.name}
+    if states == {MarketState.HALTED}:
+        raise RefusedError(
+            "all teams are halted, and a late one would trade alone: open them first"
+        )
 
 
 async def plan_funding(
@@ -172,14 +214,21 @@ async def plan_funding(
     if not all(MIN_PRICE <= price <= MAX_PRICE for price in given.values()):
         raise RefusedError("a starting price is above 0 and below 1")
     funded = {
-        record.market for record in await office.queries.fundings(question.number) if record.price
+        record.market: record.price
+        for record in await office.queries.fundings(question.number)
+        if record.price
     }
-    markets = [market for market in question.alive if market.number not in funded]
+    # A spare place gets its terms with its team.
+    markets = [one for one in question.alive if one.name and one.number not in funded]
     if not markets:
         raise RefusedError(f"the maker has its terms in event {event}, and they never change")
     await require_budget(office.client, liquidity * len(markets))
-    wanted = [(market.name, given.get(market.number, market.last_price)) for market in markets]
-    starts = starting_prices(wanted, is_exclusive=bool(question.event.exclusive))
+    wanted = [given.get(market.number, market.last_price) for market in markets]
+    if question.event.exclusive and first_teams(funded):  # These are late teams.
+        usual = PRICE_SCALE // len([market for market in question.unsettled if market.name])
+        starts = [min(max(price or usual, _LATE_PRICES[0]), _LATE_PRICES[1]) for price in wanted]
+    else:
+        starts = starting_prices(wanted, is_exclusive=bool(question.event.exclusive))
     write = partial(CommandFrames.maker_fund, liquidity=liquidity)
     return Action(
         tuple(

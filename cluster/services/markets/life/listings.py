@@ -2,11 +2,13 @@
 
 from collections.abc import Callable, Iterator
 
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.importing import Import, plan_import, run_import
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
-from quorumbook.cluster.services.markets.maker.funding import Cash, shortage
+from quorumbook.cluster.services.markets.maker.funding import Cash, cash_for_rows, shortage
 from quorumbook.cluster.services.markets.maker.log_terms import is_funded_in_log, require_budget
+from quorumbook.cluster.services.markets.maker.shortfall import missing_cash
 
 _OWN_FILE = "run `quorumbook up --markets FILE` with it, or after a launch `quorumbook apply`"
 
@@ -25,10 +27,18 @@ async def preview_listing(
         raise fed[0].place.error("source", "only operators list a market that a feed decides")
     planned = await plan_import(office.client, file, office.catalogue)
     has_maker = any((await office.queries.maker()).address)
-    if office.is_staff:
-        await require_budget(office.client, planned.liquidity)
-        cash = Cash((await office.queries.staff_limits()).maker_cash) if has_maker else None
-    planned.notes += shortage(file, planned.new, cash, currency)
+    await require_budget(office.client, planned.liquidity)
+    if has_maker and not file.templates and office.reads_limits:
+        needed = cash_for_rows(planned.new)
+        planned.missing_cash = await missing_cash(office.queries, needed) if needed else 0
+        if planned.missing_cash:
+            planned.notes.append(
+                f"the market maker needs a deposit of {usdc(planned.missing_cash)} {currency}. "
+                "Until it has that, books stay thin or empty. Test and play money "
+                "arrive by themselves"
+            )
+    elif has_maker or not office.is_staff:
+        planned.notes += shortage(file, planned.new, cash, currency)
     planned.notes += _unserved(planned, has_maker=has_maker)
     if file.templates:
         what = "series" if file.series else "matches"
@@ -58,6 +68,6 @@ def _unserved(planned: Import, *, has_maker: bool) -> Iterator[str]:
         market.terms.liquidity and is_funded_in_log(event, market) for event, market in planned.new
     ):
         yield (
-            "the operators have named no market maker, so only one that runs with this file quotes "
-            f"here: {_OWN_FILE}"
+            "the exchange has no market maker, so nobody quotes here yet. To start one, operators "
+            "run `quorumbook desk`, or after a launch apply `maker` under [hosts]"
         )

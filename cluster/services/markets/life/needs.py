@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.life_records import ResolutionRecord
-from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.client.record_types.staff_records import FundingRecord
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.results import proposed_price
@@ -21,7 +21,7 @@ from quorumbook.cluster.services.markets.life.people import people_of
 from quorumbook.cluster.services.markets.life.questions import Question, question_of
 from quorumbook.cluster.services.markets.life.situations import read_situation
 from quorumbook.cluster.services.markets.life.waiting import Waiting, waiting
-from quorumbook.cluster.services.markets.maker.funding import EXCLUSIVE_FACTOR, SINGLE_FACTOR
+from quorumbook.cluster.services.markets.maker.shortfall import missing_cash
 from quorumbook.cluster.services.markets.model import HOUR_NS
 from quorumbook.cluster.services.markets.series import is_period
 from quorumbook.cluster.services.markets.sports.table import is_match
@@ -125,7 +125,7 @@ async def needs(office: Office) -> list[Need]:
         if number not in signed or need.kind is NeedKind.DISPUTED
     ]
     found += await each(partial(_after_match, office), others)
-    found += await _cash_need(office, markets, events, fundings)
+    found += await _cash_need(office, markets)
     return sorted(found, key=lambda need: list(NeedKind).index(need.kind))
 
 
@@ -195,7 +195,11 @@ def _needs_of(question: Question, facts: _Facts) -> Iterator[Need]:
     if halted := [
         key for key in states if states[key] == MarketState.HALTED and key not in pending
     ]:
-        yield need(NeedKind.HALTED, f"{len(halted)} of its markets are halted", halted)
+        yield need(
+            NeedKind.HALTED,
+            f"{len(halted)} of its markets {'are' if halted[1:] else 'is'} halted",
+            halted,
+        )
     if paused := [key for key in states if states[key] == MarketState.OPEN and key in facts.paused]:
         yield need(NeedKind.MAKER_PAUSED, "it trades, and the maker is kept out", paused)
 
@@ -223,24 +227,17 @@ def _waiting_need(action: Waiting, question: Question, facts: _Facts) -> Need:
     return Need(NeedKind.WAITING, question.number, question.title, text, (), is_held, action)
 
 
-async def _cash_need(
-    office: Office,
-    markets: Sequence[MarketRecord],
-    events: Mapping[int, EventRecord],
-    fundings: Sequence[FundingRecord],
-) -> list[Need]:
-    """Return a need if the maker cannot pay for the funded markets that have no orders yet."""
-    if not any((await office.queries.maker()).address):
+async def _cash_need(office: Office, markets: Sequence[MarketRecord]) -> list[Need]:
+    """Return a need if the maker cannot pay for the markets in which it should quote."""
+    queries = office.queries
+    if not any((await queries.maker()).address):
         return []
-    coming = {MarketState.CREATED, MarketState.OPEN}
-    empty = {market.number for market in markets if market.state in coming and not market.orders}
-    needed = sum(
-        funding.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
-        for funding in fundings
-        if funding.market in empty and not funding.paused_by
-        if (event := events.get(funding.event))
-    )
-    missing = max(needed, MICRO_USDC_PER_USDC) - (await office.queries.staff_limits()).maker_cash
+    missing = await missing_cash(queries)
+    # The log does not say what the markets of a file need, but an empty account serves none.
+    if not missing and any(market.state == MarketState.OPEN for market in markets):
+        has_orders = any(market.orders for market in markets)
+        is_empty = not has_orders and not (await queries.staff_limits()).maker_cash
+        missing = MICRO_USDC_PER_USDC * is_empty
     text = "the maker lacks cash, so books stay thin or empty"
     need = Need(NeedKind.MAKER_CASH, 0, "", text, is_for_operators=True, missing_cash=missing)
     return [need] * (missing > 0)

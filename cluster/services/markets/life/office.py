@@ -55,6 +55,11 @@ class Office:
         return is_staff(self.client)
 
     @property
+    def reads_limits(self) -> bool:
+        """Whether the key may ask for the limits of staff, and for the maker's cash."""
+        return self.is_staff or self.client.session.role in READ_EVERYTHING
+
+    @property
     def catalogue(self) -> CatalogueAccess:
         """The catalogue. Raises DeploymentError if this machine does not know it."""
         if self._catalogue is None:

@@ -54,6 +54,7 @@ class Act(NamedTuple):
     market: int
     """0 for a whole event, or for several markets."""
     times: int
+    market_name: str
 
 
 async def people_of(office: Office) -> People:
@@ -66,16 +67,22 @@ async def acts_of(office: Office, limit: int) -> list[Act]:
     people, records = await people_of(office), await office.queries.staff_acts(limit)
     events = await ask_each(office.queries.event, list({act.event for act in records}))
     names = {event.number: event.name for event in events}
+    markets = await ask_each(office.queries.market, list({act.market for act in records} - {0}))
+    market_names = {market.number: market.name for market in markets}
+    exclusive = {event.number for event in events if event.exclusive}
     return [
         Act(
             act.at_ns,
             act.log_index,
             tuple(people.name(key) for key in (act.second_key, act.key) if key),
-            _DEEDS.get(act.command) or CommandType(act.command).name,
+            "eliminated a team, or took that back"
+            if act.command == commands.MARKETS_PROPOSE and act.event in exclusive
+            else _DEEDS.get(act.command) or CommandType(act.command).name,
             act.event,
             names.get(act.event, ""),
             act.market,
             act.times,
+            market_names.get(act.market, ""),
         )
         for act in records
     ]

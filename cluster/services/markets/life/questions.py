@@ -148,20 +148,24 @@ class Question:
 
     def differences(self, markets: Iterable[int]) -> Iterator[str]:
         """Yield each title in the catalogue that is not the name in the log."""
+        for subject, title, name in self._other_titles(markets):
+            if log_name(title) != name and not is_period(self.event.name):
+                yield f"{NOT_CONFIRMED}: the catalogue calls {subject} {title!r}, not {name!r}"
+
+    def longer_titles(self, markets: Iterable[int]) -> Iterator[str]:
+        """Yield each title that the log has only in a short form, which is no difference."""
+        for subject, title, name in self._other_titles(markets):
+            if log_name(title) == name:  # Its hash has only 32 bits, which a thief could match.
+                yield f"the full title of {subject} is {title!r}; the log has only its beginning"
+            elif is_period(self.event.name):  # The log has its series, time and threshold instead.
+                yield f"traders see {subject} as {title!r}; only its name and rules count"
+
+    def _other_titles(self, markets: Iterable[int]) -> Iterator[tuple[str, str, str]]:
         subjects = [("event", self.number, self.title)]
         subjects += [("market", number, self.title_of(number)) for number in markets]
         for kind, number, name in subjects:
-            title = self.text(kind, number, "title")
-            if title in {"", name}:
-                continue
-            if log_name(title) == name:  # Its hash has only 32 bits, which a thief could match.
-                beyond = f"beyond its beginning {NOT_CONFIRMED}"
-                yield f"full title of {kind} {number}, {beyond}: {title!r}"
-            elif is_period(self.event.name):  # The log has its series, time and threshold instead.
-                yield f"traders see {kind} {number} as {title!r}; only its name and rules count"
-            else:
-                calls = f"the catalogue calls {kind} {number} {title!r}, not {name!r}"
-                yield f"{NOT_CONFIRMED}: {calls}"
+            if (title := self.text(kind, number, "title")) not in {"", name}:
+                yield f"{kind} {number}", title, name
 
     def _described(self, market: int) -> str:
         if sides := self.sides_of(market):

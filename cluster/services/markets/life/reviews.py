@@ -19,6 +19,7 @@ from quorumbook.cluster.runtime.output.console import price as price_text
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.market_table import outcome_text
 from quorumbook.cluster.runtime.output.times import at_text
+from quorumbook.cluster.runtime.parsing.written_durations import duration_text
 from quorumbook.cluster.services.markets.life.actions import Action, Command
 from quorumbook.cluster.services.markets.life.contradictions import reopened
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
@@ -32,6 +33,7 @@ from quorumbook.cluster.services.markets.life.questions import (
 from quorumbook.cluster.services.markets.life.situations import Situation, read_situation
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import commands
+from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, ResolutionStage
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
@@ -48,6 +50,8 @@ _CHANGED: Final = "this will be rejected: the event's markets have changed, or d
 _EARLY_OPENING: Final = (commands.MARKET_OPEN, MarketState.CREATED)
 _MARGIN_NS: Final = 60 * NANOSECONDS_PER_SECOND
 """A window that ends this soon may be over when the command arrives."""
+DEFAULT_WINDOW_SECONDS: Final = 3_600
+"""What the engine lets results of staff wait, on an exchange without a window."""
 PAYS_AT_ONCE: Final = "IT PAYS AT ONCE, or so soon that nobody can object"
 _VERBS: Final = {
     commands.MARKET_HALT: "it halts",
@@ -84,6 +88,8 @@ class Review:
     """All that the catalogue has otherwise than the log, or lacks."""
     rule_texts: list[RuleText] = field(default_factory=list)
     """The rules and notes that decide a result, which may be long."""
+    window_seconds: int = 0
+    """From the last signature until its results are paid; 0 if it starts no window."""
 
     @property
     def rules(self) -> list[str]:
@@ -93,6 +99,9 @@ class Review:
     def summary(self, currency: str = "USDC") -> list[str]:
         """Return all but the rules as lines."""
         lines = [*self.effects]
+        if self.window_seconds:
+            window = duration_text(self.window_seconds * NANOSECONDS_PER_SECOND)
+            lines.append(f"it is paid {window} after the last signature, unless it is disputed")
         for payout in self.payouts:
             sides = zip(payout.sides or ("YES", "NO"), (payout.to_yes, payout.to_no), strict=True)
             lines += [
@@ -161,7 +170,7 @@ class Reviewer:
             found.event, found.title = question.number, question.title
         found.effects.append(f"question: {question.title!r} (event {question.number})")
         if prices:
-            found.effects += _answer(question, prices)
+            found.effects += _answer(question, command, prices)
         elif command.kind != commands.EVENT_HALT or command in action.commands:
             found.effects += _change(question, command, market)
         if prices or command.kind in _READ_SITUATION:
@@ -170,6 +179,9 @@ class Reviewer:
             found.effects += await self._ended_votes(situation, question, action, command)
             if await self._pays_at_once(situation, question, action, command):
                 found.effects.append(PAYS_AT_ONCE)
+            elif prices and (seconds := await self._window(situation, action, prices)):
+                found.window_seconds = max(found.window_seconds, seconds)
+        found.effects += await self._about_maker(question, action, command)
         found.payouts += payouts_of(question, prices)
         if "evidence" in fields:
             _add_evidence(found, question, fields["evidence"], action.evidence)
@@ -180,6 +192,7 @@ class Reviewer:
                 found.differences.append(f"note, {NOT_CONFIRMED}: the catalogue lacks its text")
         about = [market] if market else [market.number for market in question.unsettled]
         found.differences += question.differences(about)
+        found.effects += question.longer_titles(about)
         if "rules_hash" in fields and market:
             entry = question.entries.get(("market", market), {})
             text = waiting_rules(entry, fields["rules_hash"]) or question.rules_of(market)
@@ -240,6 +253,33 @@ class Reviewer:
                     lines.append(f"it ends the signature {Action((other,)).id} of {who}")
         return lines
 
+    async def _window(self, situation: Situation, action: Action, prices: Mapping[int, int]) -> int:
+        """Return the seconds from the last signature to the payout; 0 if a window runs already."""
+        queries, of_staff = self._office.queries, action.has_staff_vote or self._office.is_staff
+        old = situation.pending
+        if not of_staff and any(key in old and old[key].price == prices[key] for key in prices):
+            return 0
+        least = await staff_window(self._office) if of_staff else 0
+        all_terms = await ask_each(queries.market_terms, list(prices))
+        return max([least, *(terms.challenge_seconds for terms in all_terms)])
+
+    async def _about_maker(self, question: Question, action: Action, command: Command) -> list[str]:
+        """Return what bettors will find after a command that opens markets."""
+        if command.kind not in {commands.EVENT_REOPEN, commands.OUTCOME_ADD}:
+            return []
+        fundings = await self._office.queries.fundings(question.number)
+        lines = [
+            _starts(question.name(one.market), one.price, one.liquidity, is_late=True)
+            for one in fundings
+            if one.market == command.market and one.price and len(action.commands) == 1
+        ]
+        if any(one.paused_by for one in fundings):
+            lines.append(
+                "the maker stays out, so bettors may find empty books: let it quote once the "
+                "prices have settled"
+            )
+        return lines
+
     async def _pays_at_once(
         self, situation: Situation, question: Question, action: Action, command: Command
     ) -> bool:
@@ -268,6 +308,12 @@ class Reviewer:
         ]
         # The outcomes of an exclusive event are final together.
         return any(are_over) and (not question.event.exclusive or all(are_over))
+
+
+async def staff_window(office: Office) -> int:
+    """Return the seconds that a result of staff waits at least."""
+    limits = (await office.queries.status()).limits
+    return limits[Limit.CHALLENGE_SECONDS] or DEFAULT_WINDOW_SECONDS
 
 
 async def review(office: Office, action: Action) -> Review:
@@ -335,7 +381,20 @@ def _is_spared(kind: int, rounds: int) -> bool:
     return kind == commands.DECIDE or (kind == commands.PROPOSE and rounds > 0)
 
 
-def _answer(question: Question, prices: Mapping[int, int]) -> list[str]:
+def _starts(where: str, price: int, liquidity: int, *, is_late: bool) -> str:
+    start, most = price_text(price), usdc(liquidity)
+    if is_late:
+        return (
+            f"the maker starts the late team at {start}, lowers the other teams in proportion, "
+            f"and may lose {most} more"
+        )
+    return f"the maker starts at {start} in {where}, and may lose {most} there"
+
+
+def _answer(question: Question, command: Command, prices: Mapping[int, int]) -> list[str]:
+    if command.kind == commands.MARKETS_PROPOSE and question.event.exclusive:
+        lines = [f"{question.name(number)} is out: its YES pays nothing" for number in prices]
+        return [*lines, "the other teams trade on"]
     is_partial = len(prices) < len(question.unsettled)
     named = {
         number: price for number, price in prices.items() if price or is_partial or len(prices) == 1
@@ -371,8 +430,8 @@ def _change(question: Question, command: Command, market: int) -> Iterator[str]:
         name = command.fields["name"].rstrip(b"\0").decode(errors="replace")
         yield f"it adds the outcome {name!r} as market {market}, and opens it"
     elif kind == commands.MAKER_FUND:
-        start, most = price_text(command.number("price")), usdc(command.number("liquidity"))
-        yield f"the maker starts at {start} in {where}, and may lose {most} there"
+        terms = command.number("price"), command.number("liquidity")
+        yield _starts(where, *terms, is_late=bool(market) and not question.markets[market].name)
     elif kind == commands.MAKER_PAUSE:
         yield f"the maker {'leaves' if command.number('paused') else 'quotes again in'} {where}"
     elif market and (kind, question.markets[market].state) == _EARLY_OPENING:

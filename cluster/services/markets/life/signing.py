@@ -13,6 +13,7 @@ from quorumbook.cluster.runtime.catalogue.notes import keep_text
 from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry, write_evidence
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.changes import require_trading_rival
 from quorumbook.cluster.services.markets.life.contradictions import CHECKED, require_consistent
 from quorumbook.cluster.services.markets.life.office import CATALOGUE_FAILURES, Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question, read_question
@@ -93,6 +94,9 @@ async def require_still_right(office: Office, reviewer: Reviewer, action: Action
     """Raise RefusedError if other steps have overtaken an action since it was planned or read."""
     if action.is_waiting:
         await find_waiting(office, action.id)  # Or this would be the first vote of a new round.
+    for part in action.parts:
+        if part.kind == commands.OUTCOME_ADD and (question := await reviewer.question(part)):
+            require_trading_rival(question)
     checked = next((part for part in action.parts if part.kind in CHECKED), None)
     if checked and (question := await reviewer.question(checked)):
         await require_consistent(office, await reviewer.situation(question), action)

@@ -78,7 +78,7 @@ async def waiting(office: Office) -> list[Waiting]:
     for (command, its_votes), number in zip(by_command.items(), numbers, strict=True):
         if (event := events.get(number)) is None:
             continue
-        purpose = _PURPOSES[command.parts[0].kind]
+        purpose = _purpose(command.parts[0], event)
         digest = command.fields.get("evidence") or command.fields.get("text_hash")
         keys = frozenset(vote.key for vote in its_votes)
         alike = (family_name(event), purpose, digest, keys)
@@ -143,6 +143,12 @@ async def _with_id(office: Office, action_id: str) -> Waiting:
         if found.action.id == action_id.strip().lower():
             return found
     raise RefusedError(f"no action {action_id} waits: it was executed, or its votes have ended")
+
+
+def _purpose(command: Command, event: EventRecord) -> str:
+    if command.kind == commands.MARKETS_PROPOSE and event.exclusive:
+        return "an elimination" if _listed(command) else "the return of a team"
+    return _PURPOSES[command.kind]
 
 
 def _listed(command: Command) -> set[int]:

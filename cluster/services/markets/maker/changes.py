@@ -34,6 +34,10 @@ class Wanted(NamedTuple):
     """The most that the steps of one side may lock."""
     asking: Curve | None = None
     """A higher curve for the sales of YES, while another outcome may not count."""
+    yes_cash: float = math.inf
+    """A further limit on the steps for YES, while a team that has no price could win."""
+    least_yes: int = 0
+    """The lowest bid for YES."""
 
 
 class Placement(NamedTuple):
@@ -79,15 +83,17 @@ def _change_side(
     """Add the changes of the bids for one outcome. Sales of the other outcome count as bids."""
     curve = wanted.curve if is_yes else (wanted.asking or wanted.curve).other
     # Orders may stay beyond the last step, so that not each move of the price cancels one.
+    cash = min(wanted.cash, wanted.yes_cash / 2) if is_yes else wanted.cash
     allowed = {
         step.price: step.lots
-        for step in bids(curve, wanted.grid, 2 * wanted.steps, 2 * wanted.cash)
+        for step in bids(curve, wanted.grid, 2 * wanted.steps, 2 * cash)
+        if not is_yes or step.price >= wanted.least_yes
     }
     for price, orders in resting.items():
         is_too_much = sum(one.leaves for one in orders) > allowed.get(price, 0)
         if is_too_much or len(orders) > _ORDERS_PER_STEP:
             found.cancels.extend(one.order_id for one in orders)
-    for step in bids(curve, wanted.grid, wanted.steps, wanted.cash):
+    for step in bids(curve, wanted.grid, wanted.steps, cash):
         there = sum(one.leaves for one in resting[step.price])
         lots = min(step.lots, allowed.get(step.price, 0)) - there
         if is_large_enough(lots, step.price, wanted.grid):

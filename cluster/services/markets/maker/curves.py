@@ -6,7 +6,7 @@ at most b ln(1 / smallest w), and b is chosen to make that the liquidity.
 """
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.cluster.services.markets.maker.ladder import Curve, logit
@@ -49,20 +49,28 @@ def exclusive_curves(outcomes: Sequence[Terms], sold: Mapping[int, int]) -> dict
 
     `sold` has the outcomes that can still win, by their place in `outcomes`.
     """
-    if len(sold) < 2:
-        return {}
     bases = exclusive_bases(outcomes)
     depth = bases[0].depth
     scores = {place: math.log(bases[place].start) + lots / depth for place, lots in sold.items()}
+    return curves_of_scores(scores, depth)
+
+
+def curves_of_scores(scores: Mapping[int, float], depth: float) -> dict[int, Curve]:
+    """Return curves whose prices are proportional to exp(score). One outcome alone has none."""
     curves = {}
-    for place, score in scores.items():
-        others = [one for other, one in scores.items() if other != place]
-        top = max(others)
-        rest = top + math.log(math.fsum(math.exp(one - top) for one in others))
+    for place, score in scores.items() if len(scores) > 1 else ():
+        rest = log_sum(one for other, one in scores.items() if other != place)
         # Buying one outcome and selling another is the same bet, and both can fill before the
         # ladders move. By convexity, half the depth in each ladder keeps the bound even then.
         curves[place] = Curve(score - rest, depth / 2)
     return curves
+
+
+def log_sum(scores: Iterable[float]) -> float:
+    """Return ln(sum of exp(score)), also where a term would overflow."""
+    scores = list(scores)
+    top = max(scores)
+    return top + math.log(math.fsum(math.exp(one - top) for one in scores))
 
 
 def _starting_shares(outcomes: Sequence[Terms]) -> list[float]:

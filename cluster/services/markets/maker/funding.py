@@ -30,7 +30,7 @@ class Cash(NamedTuple):
 
 def cash_needed(file: MarketsFile) -> int:
     """Return the collateral for all markets, and the most that series can lose in a day."""
-    return _needed(file, [(event, market) for event in file.events for market in event.with_spares])
+    return _needed(file, [(event, market) for event in file.events for market in event.markets])
 
 
 def cash_for_rows(rows: Rows) -> int:
@@ -38,6 +38,7 @@ def cash_for_rows(rows: Rows) -> int:
     return sum(
         market.terms.liquidity * (EXCLUSIVE_FACTOR if event.exclusive else SINGLE_FACTOR)
         for event, market in rows
+        if market not in event.spares  # A late team is funded when it is added.
     )
 
 

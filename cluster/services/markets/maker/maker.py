@@ -40,6 +40,8 @@ LOOK_SECONDS: Final = 1.0
 CHECK_SECONDS: Final = 600.0
 """A complete ladder is checked this often, because operators can change times and fees."""
 _RETRY_SECONDS: Final = (0.25, 60.0)
+_TOURNAMENT_SECONDS: Final = 2.0
+"""No event tells the maker that a team trades again, and people wait for its price."""
 _REST_SECONDS: Final = 0.05
 """After a pass, so that the next one handles several fills."""
 _MARKETS_AT_ONCE: Final = 50
@@ -393,6 +395,8 @@ class Maker:
             _log.warning("maker_left_market", market=entry.group.members[0].number, reason=reason)
         entry.last = outcome
         least, most = _RETRY_SECONDS
+        if self._fundings.first_teams.get(entry.group.members[0].event_number):
+            most = most if outcome.rejections else min(most, _TOURNAMENT_SECONDS)
         if outcome.is_over:
             for one in entry.group.members:
                 self._forget(one.number)

@@ -17,10 +17,13 @@ from quorumbook.client.record_types.records import MarketRecord
 from quorumbook.cluster.runtime.local.secret_files import replace
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.maker.curves import Basis
+from quorumbook.cluster.services.markets.maker.late_teams import Pool
 from quorumbook.node.domain.terms import MarketState
 
 FAIR_VALUE: Final = Basis(0, 0)
 """Stands for quotes around a fair value, whose losses no curve knows."""
+LATE_TEAM: Final = Basis(0, 1)
+"""Stands for a team whose terms are in the pool of its tournament."""
 _OVER: Final = (MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED)
 
 
@@ -35,6 +38,8 @@ class _Market(msgspec.Struct):
 class _Content(msgspec.Struct):
     markets: dict[int, _Market] = {}
     leads: dict[str, dict[str, float]] = {}
+    pools: dict[int, Pool] = {}
+    """By event, the curves of the tournaments that have a late team."""
 
 
 class Memory:
@@ -64,6 +69,26 @@ class Memory:
             known[number].basis, self._has_new_basis = bases[number], True
         return True
 
+    def knows(self, market: MarketRecord) -> bool:
+        """Return whether the maker has noted terms for a market."""
+        return self._of(market).basis is not None
+
+    def has_first_curve(self, market: MarketRecord) -> bool:
+        """Return whether a market has been on its event's curve from the start."""
+        return self._of(market).basis not in {None, LATE_TEAM}
+
+    def pool_of(self, markets: Iterable[MarketRecord]) -> Pool | None:
+        """Return the curve of a tournament since its last late team, if it has had one."""
+        known = next((market for market in markets if self.knows(market)), None)
+        return self._content.pools.get(known.event) if known else None
+
+    def note_pool(self, event: int, pool: Pool | None) -> None:
+        """Note the curve of a tournament, or that it has had no late team."""
+        if pool is None:
+            self._content.pools.pop(event, None)
+        elif pool != self._content.pools.get(event):
+            self._content.pools[event], self._has_new_basis = pool, True
+
     def note_fair_value(self, market: MarketRecord) -> None:
         """Note that the maker follows a price or outside odds in a market."""
         self._of(market).basis = FAIR_VALUE
@@ -76,6 +101,9 @@ class Memory:
         """Drop markets that will never trade again."""
         for number in numbers:
             self._content.markets.pop(number, None)
+        if pools := self._content.pools:
+            for event in pools.keys() - {known.event for known in self._content.markets.values()}:
+                del pools[event]
 
     async def forget_ended(self, queries: Queries) -> None:
         """Drop the markets that have closed while no maker looked. Raises ClientError."""

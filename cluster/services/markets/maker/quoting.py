@@ -10,6 +10,7 @@ So all that can still fill is part of one ladder, which was computed for a posit
 """
 
 import asyncio
+import math
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -31,7 +32,8 @@ from quorumbook.cluster.services.markets.maker.curves import (
 )
 from quorumbook.cluster.services.markets.maker.fundings import Fundings
 from quorumbook.cluster.services.markets.maker.ladder import Curve, Grid
-from quorumbook.cluster.services.markets.maker.memory import Memory
+from quorumbook.cluster.services.markets.maker.late_teams import Pool
+from quorumbook.cluster.services.markets.maker.memory import LATE_TEAM, Memory
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
 from quorumbook.cluster.services.markets.model import Terms
 from quorumbook.cluster.services.markets.sports.match_starts import MatchStarts
@@ -84,6 +86,11 @@ class _Prices(NamedTuple):
     bases: dict[int, Basis]
     asking: Mapping[int, Curve] = {}
     """The curves without the outcomes that do not trade, if there are any."""
+    yes_cash: float = math.inf
+    """The most that the bids for YES may cost in each market."""
+    floors: Mapping[int, int] = {}
+    is_unknown: bool = False
+    """Whether the curve on which the markets have traded is lost."""
 
 
 class Quoter:
@@ -180,7 +187,10 @@ class Quoter:
         positions: Mapping[int, PositionRecord],
         now_ns: int,
     ) -> Outcome:
-        markets, curves, bases, asking = await self._curves(group, positions)
+        numbers = {one.number for one in group.members}
+        is_quiet = not self._delayed & numbers and not any(orders[number] for number in numbers)
+        prices = await self._curves(group, positions, is_quiet=is_quiet)
+        markets, curves = prices.markets, prices.curves
         states = [markets[one.number].state for one in group.members if one.number in markets]
         outcome = Outcome(is_over=all(state in _OVER for state in states))
         # No event tells the maker when an elimination is final, which raises its other bids.
@@ -189,7 +199,7 @@ class Quoter:
             self._memory.forget(markets)
             self._not_freed.discard(group.members[0].event_number)
             return outcome
-        if not self._memory.accept(markets.values(), bases):
+        if prices.is_unknown or not self._memory.accept(markets.values(), prices.bases):
             curves, outcome.is_edited = {}, True
         await self._memory.save_new_bases()
         if group.is_exclusive and await self._free_collateral(group, markets, positions):
@@ -204,7 +214,11 @@ class Quoter:
                 todo.cancels.extend(one.order_id for one in resting)
                 continue
             held = positions.get(listed.number, _NO_POSITION)
-            wanted = wanted._replace(asking=asking.get(listed.number))
+            wanted = wanted._replace(
+                asking=prices.asking.get(listed.number),
+                yes_cash=prices.yes_cash,
+                least_yes=prices.floors.get(listed.number, 0),
+            )
             cancels, placements = changes(wanted, resting, held.yes_free, held.no_free)
             todo.cancels.extend(cancels)
             todo.placements.extend(placements)
@@ -216,7 +230,9 @@ class Quoter:
             await self._place(todo.placements, outcome)
         return outcome
 
-    async def _curves(self, group: Group, positions: Mapping[int, PositionRecord]) -> _Prices:
+    async def _curves(
+        self, group: Group, positions: Mapping[int, PositionRecord], *, is_quiet: bool
+    ) -> _Prices:
         first = group.members[0]
         if not group.is_exclusive:
             market = await self._queries.market(first.number)
@@ -229,6 +245,16 @@ class Quoter:
         by_number = {one.number: one for one in markets}
         if any(one.state in _SETTLED and one.price for one in markets):
             return _Prices(by_number, {}, {})  # The others no longer add up to 1.
+        teams = self._fundings.first_teams.get(first.event_number)
+        # An earlier release may have quoted all outcomes on one curve, which then stays.
+        if (
+            teams
+            and self._fundings.has(first)
+            and not any(
+                self._memory.has_first_curve(one) for one in markets if one.number not in teams
+            )
+        ):
+            return self._of_tournament(group, by_number, positions, is_quiet=is_quiet)
         plans = first.event.markets
         outcomes = [one.terms for one in plans] + [Terms()] * (len(markets) - len(plans))
         named = {plans.index(one.plan): one.number for one in group.members}
@@ -254,6 +280,49 @@ class Quoter:
             {alive[place]: curves[place] for place in (asking if len(trading) == 1 else curves)},
             {number: bases[place] for place, number in alive.items()},
             {alive[place]: curve for place, curve in asking.items()},
+        )
+
+    def _of_tournament(
+        self,
+        group: Group,
+        markets: dict[int, MarketRecord],
+        positions: Mapping[int, PositionRecord],
+        *,
+        is_quiet: bool,
+    ) -> _Prices:
+        """Return the prices of a tournament. `is_quiet` says that no order of ours can fill."""
+        event, memory = group.members[0].event_number, self._memory
+        terms = {int(plan.name): plan.terms for plan in group.members[0].event.markets}
+        teams = self._fundings.first_teams[event]
+        sold = {key: _sold(positions, key) for key in markets if markets[key].state not in _SETTLED}
+        bases = dict(zip(teams, exclusive_bases([terms[key] for key in teams]), strict=True))
+        noted = memory.pool_of(markets.values())
+        pool = noted or Pool.first(bases, sum(terms[key].liquidity for key in teams))
+        if not sold.keys() & pool.starts.keys():
+            return _Prices(markets, {}, {})
+        if late := sorted(sold.keys() & terms.keys() - pool.starts.keys()):
+            has_opened = any(markets[key].state != MarketState.CREATED for key in late)
+            if has_opened and any(sold.values()) and not any(map(memory.knows, markets.values())):
+                return _Prices(markets, {}, {}, is_unknown=True)
+            if not is_quiet:  # An order of the old curve could fill while the new one is laid.
+                return _Prices(markets, {}, {})
+            for number in late:
+                noted = pool = pool.joined(sold, number, terms[number])
+        memory.note_pool(event, noted)
+        priced = [number for number in sold if number in pool.starts]
+        trading = [number for number in priced if markets[number].state == MarketState.OPEN]
+        # As in any exclusive event, it sells YES as if what does not trade could not win. A sale
+        # of all other teams buys back a late one, so that must not count either if it has a floor.
+        asking = pool.curves(sold, trading)
+        asking |= pool.curves(sold, [number for number in trading if number not in pool.floors])
+        rooms = [pool.room(sold, number) for number in sold if number not in pool.starts]
+        return _Prices(
+            markets,
+            pool.curves(sold, priced) if asking else {},
+            {number: bases.get(number, LATE_TEAM) for number in priced},
+            asking,
+            min(rooms, default=math.inf) * PRICE_SCALE / len(priced),
+            pool.floors,
         )
 
     async def _wanted(

@@ -66,7 +66,7 @@ async def make_markets(
     for note in file.notes:
         _log.info("markets_file_note", note=note)
     try:
-        deposit = f"deposit {usdc(cash)} USDC for 0x{wallet.address.hex()}"
+        deposit = f"deposit {usdc(cash) + ' ' if cash else ''}USDC for 0x{wallet.address.hex()}"
         await _take_over(keys, client, deposit, status)
         _log.info("maker_started", address=f"0x{wallet.address.hex()}", needs=usdc(cash))
         try:

@@ -145,8 +145,9 @@ def test_joined_name_has_its_full_title(qb: Terminal) -> None:
     qb("event", "close", event, code=VOTED)
     (vote,) = qb("votes", "list")["votes"]
     qb("votes", "withdraw")
-    marked = f"full title of market {market}, beyond its beginning NOT CONFIRMED BY THE LOG"
-    assert f"{marked}: {title!r}" in vote["about"]
+    marked = f"the full title of market {market} is {title!r}; the log has only its beginning"
+    assert marked in vote["about"]
+    assert not [line for line in vote["about"] if "NOT CONFIRMED" in line]
 
 
 def new_markets(qb: Terminal, question: str, *names: str) -> tuple[str, list[str]]:

@@ -60,6 +60,7 @@ export interface Review {
   title: string;
   people: string[];
   effects: string[];
+  window_seconds: number;
   halts: number;
   disputes: number;
   payouts: { market: number; title: string; price: number; sides: string[]; to_yes: string; to_no: string }[];
@@ -80,6 +81,7 @@ export interface PlannedMarket {
   starts: string;
   closes: string;
   price: number;
+  largest_bet: string;
   liquidity: string;
   fees_bps: [taker: number, maker: number];
   challenge_seconds: number;
@@ -89,6 +91,7 @@ export interface Preview {
   ticket: string;
   summary: string;
   notes: string[];
+  cash: string;
   events: {
     title: string;
     joins: [event: number, name: string] | null;
@@ -107,12 +110,13 @@ export interface Answers {
   };
   event: Question;
   log: Record<'collateral' | 'decided' | 'maker_budget' | 'funded' | 'maker_cash', string> & {
-    acts: { at: string; people: string[]; deed: string; event: number; title: string; times: number }[];
+    acts: { at: string; people: string[]; deed: string; market: string; event: number; title: string; times: number }[];
   };
   plan: Review;
   read: Review;
   form: Preview;
   upload: Preview;
+  end: object;
   sign: { missing?: number; expires?: string; final?: string; events?: number[] };
 }
 

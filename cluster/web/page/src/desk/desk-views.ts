@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import { state } from 'lit/decorators.js';
 import { View } from '../parts/view';
-import { sentence, warningList } from './desk-words';
+import { sentence, warningList, worded } from './desk-words';
 
 const REFRESH_MS = 10_000;
 const PATIENCE_MS = 30_000;
@@ -10,7 +10,7 @@ const PATIENCE_MS = 30_000;
 export const CHANGED = 'desk-changed';
 
 export const failure = (reason: string): TemplateResult | string =>
-  reason && html`<p class="failure" role="alert">${sentence(reason)}</p>`;
+  reason && html`<p class="failure" role="alert">${worded(sentence(reason))}</p>`;
 
 /** It does one thing at a time, and says why that has failed. */
 export abstract class WorkingView extends View {

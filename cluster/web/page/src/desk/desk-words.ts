@@ -8,6 +8,7 @@ export const WHOLE_PRICE = 10_000;
 
 /** It drops only zeros, so the amount stays exact. */
 export const amount = (text: string): string => text.replace(/(\.\d\d\d*?)0+$/, '$1');
+export const isZero = (text: string): boolean => !/[1-9]/.test(text);
 export const money = (text: string): string => `${amount(text)} ${person.currency}`;
 export const price = (units: number): string => amount((units / WHOLE_PRICE).toFixed(4));
 export const counted = (count: number, noun: string): string =>
@@ -19,21 +20,38 @@ export const sentence = (text: string): string => capital(text).replace(/[^.?!]$
 export const times = (text: string): string =>
   text.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d):\d\d(\.\d+)?Z/g, '$1 $2 UTC');
 
+/** Returns a text of the desk's process, which also writes for terminals, as a page shows it. */
+export const worded = (text: string): unknown[] =>
+  times(text)
+    .split(/`([^`]+)`/)
+    .map((part, index) =>
+      index % 2 ? html`<code>${part}</code>` : part.replace(/\b\d+\.\d{4}(\d\d)?(?= |,|\.?$)/g, amount),
+    );
+
+export function duration(seconds: number): string {
+  if (seconds % 60) return counted(seconds, 'second');
+  return seconds % 3_600 ? counted(seconds / 60, 'minute') : counted(seconds / 3_600, 'hour');
+}
+
 export const outcome = (units: number, [yes = 'Yes', no = 'No']: string[]): string =>
   units === WHOLE_PRICE ? yes : units === 0 ? no : `${price(units)} for ${yes}`;
 
-export const warningList = (heading: string, lines: string[]): TemplateResult | string =>
+export const warningList = (
+  heading: string,
+  lines: string[],
+  show: (line: string) => unknown = (line) => worded(capital(line)),
+): TemplateResult | string =>
   lines.length
     ? html`<section class="warning" role="alert">
         <b>${heading}</b>
         <ul>
-          ${lines.map((line) => html`<li>${line}</li>`)}
+          ${lines.map((line) => html`<li>${show(line)}</li>`)}
         </ul>
       </section>`
     : '';
 
 export const differenceList = (lines: string[]): TemplateResult | string =>
-  warningList('The catalogue differs from the log', lines);
+  warningList('The catalogue differs from the log', lines, String);
 
 /** Other people's text, in a frame that it cannot leave. */
 export const quotation = (heading: string, text: string): TemplateResult | string =>
@@ -45,7 +63,7 @@ export const quotation = (heading: string, text: string): TemplateResult | strin
 
 export const evidenceList = ({ evidence, reasons }: Question): unknown => [
   evidence.map((text) => quotation('Evidence of a result that is not final', text)),
-  warningList('Reasons for disputes, from the catalogue and not confirmed by the log', reasons),
+  warningList('Reasons for disputes, from the catalogue and not confirmed by the log', reasons, String),
 ];
 
 export const ruleList = (rules: RuleText[]): unknown =>
@@ -62,7 +80,7 @@ export const table = (label: string, headings: string[], rows: unknown[][]): Tem
       ${rows.map(
         (cells) =>
           html`<tr>
-            ${cells.map((cell) => html`<td><bdi>${cell}</bdi></td>`)}
+            ${cells.map((cell, index) => html`<td data-label=${headings[index]!} class=${cell === '' ? 'blank' : ''}><bdi>${cell}</bdi></td>`)}
           </tr>`,
       )}
     </tbody>

@@ -15,7 +15,7 @@ import {
   table,
   times,
 } from './desk-words';
-import { confirmButton, stepButton } from './step-dialog';
+import { stepButton, waitingButtons } from './step-dialog';
 import { STEPS } from './step-forms';
 
 const HEADINGS = ['Market', 'Stage', 'Result', 'Last price', 'Maker may lose', 'Next'];
@@ -60,7 +60,7 @@ export class EventScreen extends Screen<Answer<'event'>> {
         (waiting) =>
           html`<p class="bar panel">
             ${capital(waiting.purpose)} by ${waiting.people.join(' and ')} waits for a second person.
-            ${confirmButton(waiting)}
+            <span class="tools">${waitingButtons(waiting)}</span>
           </p>`,
       )}
       <p class="tools">${steps.map((step) => stepButton(step, event, step === STEPS.winner ? 'main' : ''))}</p>

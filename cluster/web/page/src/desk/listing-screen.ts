@@ -4,23 +4,57 @@ import { customElement, state } from 'lit/decorators.js';
 import { choice } from '../parts/tabs';
 import { ask, person, type Answer, type PlannedMarket, type Preview } from './desk-requests';
 import { failure, WorkingView } from './desk-views';
-import { amount, counted, price, quotation, sentence, table, times, warningList } from './desk-words';
+import {
+  amount,
+  capital,
+  counted,
+  duration,
+  isZero,
+  money,
+  price,
+  quotation,
+  sentence,
+  table,
+  times,
+  warningList,
+  worded,
+} from './desk-words';
 import { utcTime } from './step-forms';
 
 const KINDS = { single: 'Yes or no', exclusive: 'One winner', independent: 'Several winners', file: 'From a file' };
 const CELLS = ['event', 'rules', 'category', 'liquidity', 'price', 'fees', 'challenge', 'spare'];
+const PRICED_ANSWER = /^(.+?)\s*=\s*([\d.]+\s*%?)\s*$/;
+const FIELD_NAMES: Record<string, string> = {
+  event: 'Question',
+  market: 'Answers',
+  price: 'Starting price',
+  liquidity: 'The maker may lose',
+  spare: 'Places for late teams',
+  challenge: 'Challenge window',
+};
 const TIMES = ['opens', 'starts', 'closes'];
-const HEADINGS = ['Market', 'Opens', 'Starts', 'Closes', 'Price', 'Maker may lose', 'Fees', 'Window'];
+const HEADINGS = ['Market', 'Opens', 'Starts', 'Closes', 'Price', 'Maker may lose', 'Largest bet', 'Fees', 'Window'];
 
 function rowsOf(form: FormData, isExclusive: boolean): Record<string, unknown>[] {
   const shared = {
     ...Object.fromEntries(CELLS.map((name) => [name, form.get(name) ?? ''])),
     ...Object.fromEntries(TIMES.map((name) => [name, utcTime(form, name)])),
     exclusive: isExclusive ? 'yes' : 'no',
+    // A file means basis points by a bare number, and this field means percent.
+    fees: String(form.get('fees')).replace(/(\d)\s*(?=\/|$)/g, '$1%'),
   };
   const answers = String(form.get('answers') ?? form.get('event')).split('\n');
-  return answers.filter((answer) => answer.trim()).map((market) => ({ ...shared, market }));
+  return answers
+    .filter((answer) => answer.trim())
+    .map((answer) => {
+      const [, market = answer, price] = (form.has('answers') && PRICED_ANSWER.exec(answer)) || [];
+      return { ...shared, market, ...(price && { price }) };
+    });
 }
+
+/** Names a field where the desk's process names a cell of a file. */
+const inWordsOfForm = (text: string): string =>
+  text.replace(/the form, line \d+, column (\w+)/gi, (_, column: string) => FIELD_NAMES[column] ?? capital(column));
 
 const inBase64 = (file: File): Promise<string> =>
   new Promise((resolve, reject) => {
@@ -30,9 +64,6 @@ const inBase64 = (file: File): Promise<string> =>
     reader.readAsDataURL(file);
   });
 
-const duration = (seconds: number): string =>
-  seconds % 60 ? `${seconds} s` : seconds % 3_600 ? `${seconds / 60} min` : `${seconds / 3_600} h`;
-
 const row = (market: PlannedMarket): unknown[] => [
   market.title,
   times(market.opens) || 'now',
@@ -40,6 +71,7 @@ const row = (market: PlannedMarket): unknown[] => [
   times(market.closes) || 'never',
   market.price ? price(market.price) : '',
   amount(market.liquidity),
+  !isZero(market.largest_bet) ? amount(market.largest_bet) : 'no offers',
   market.fees_bps.map((bps) => `${bps / 100}%`).join(' / '),
   duration(market.challenge_seconds),
 ];
@@ -89,9 +121,23 @@ export class ListingScreen extends WorkingView {
       this.preview = await (file instanceof File
         ? ask('upload', { name: file.name, content: await inBase64(file) })
         : ask('form', { rows: rowsOf(form, this.kind === 'exclusive') }));
+      history.pushState('preview', '');
       scrollTo(0, 0);
     });
   };
+
+  /** The browser's Back leads from the preview to the form, which has kept what was typed. */
+  readonly #back = (): void => void (this.preview = undefined);
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    addEventListener('popstate', this.#back);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    removeEventListener('popstate', this.#back);
+  }
 
   readonly #publish = (): Promise<void> =>
     this.work(async () => {
@@ -115,7 +161,7 @@ export class ListingScreen extends WorkingView {
                 <small>It has a row for each market, with columns such as event, market, closes and rules.</small>`
             : this.#fields()
         }
-        ${failure(this.trouble)}
+        ${failure(inWordsOfForm(this.trouble))}
         <p class="tools"><button class="main" ?disabled=${isBusy}>Preview</button></p>
       </form>
       ${preview && this.#preview(preview)}`;
@@ -124,7 +170,7 @@ export class ListingScreen extends WorkingView {
   #fields(): TemplateResult {
     const isSingle = this.kind === 'single';
     return html`<label>Question<input name="event" required autocomplete="off" /></label>
-      ${isSingle ? '' : html`<label>Answers, one a line<textarea name="answers" rows="4" required></textarea></label>`}
+      ${isSingle ? '' : html`<label>Answers, one a line<textarea name="answers" rows="4" required></textarea></label><small>For a starting price, write a line such as “Owls = 40%”.</small>`}
       <label>Rules<textarea name="rules" rows="4" required></textarea></label>
       <div class="pairs">
         <label>Closes (UTC)<input type="datetime-local" name="closes" required /></label>
@@ -134,16 +180,17 @@ export class ListingScreen extends WorkingView {
         ${field('liquidity', `The maker may lose, in ${person.currency} a market`, '0')}
         ${isSingle ? field('price', 'Starting price', '0.50') : ''}
         ${this.kind === 'exclusive' ? field('spare', 'Places for late teams, in a tournament') : ''}
-        ${field('fees', 'Fees of takers / makers', '0% / 0%')} ${field('challenge', 'Challenge window', '1h')}
+        ${field('fees', 'Fees of takers / makers, in percent', '0 / 0')} ${field('challenge', 'Challenge window', '1h')}
       </div>`;
   }
 
-  #preview({ summary, notes, warnings, events }: Answer<'form'>): TemplateResult {
-    return html`<p role="status">${sentence(summary)}</p>
-      ${warningList('Read this first', [...notes, ...warnings])} ${events.map(plannedEvent)}
+  #preview({ summary, notes, warnings, events, cash }: Answer<'form'>): TemplateResult {
+    return html`<p role="status">${worded(sentence(summary))}</p>
+      ${!isZero(cash) ? html`<p>The maker needs ${money(cash)} of cash for these markets. The largest bet is what fills at once, and it moves the price by about 10 cents. More liquidity allows larger bets.</p>` : ''}
+      ${warningList('Read this first', [...notes, ...warnings].map(inWordsOfForm))} ${events.map(plannedEvent)}
       <p>Rules cannot be changed later, and neither can the maker’s terms.</p>
       <p class="tools read-first">
-        <button ?disabled=${this.isBusy} @click=${() => (this.preview = undefined)}>Back</button>
+        <button ?disabled=${this.isBusy} @click=${() => history.back()}>Back</button>
         <button class="main" ?disabled=${this.isBusy || !events.length} @click=${this.#publish}>
           ${this.isBusy ? 'Listing…' : 'Sign and list'}
         </button>

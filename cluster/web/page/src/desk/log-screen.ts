@@ -18,7 +18,7 @@ export class LogScreen extends Screen<Answer<'log'>> {
     };
     const rows = log.acts.map((act) => [
       eventLink(act.event, act.title),
-      act.times > 1 ? `${act.deed}, ${act.times} times` : act.deed,
+      [act.deed, act.market && `: ${act.market}`, act.times > 1 ? `, ${act.times} times` : ''].join(''),
       act.people.join(' and '),
       times(act.at),
     ]);

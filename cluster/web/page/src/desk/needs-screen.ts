@@ -4,8 +4,8 @@ import { customElement } from 'lit/decorators.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { ask, person, type Answer, type Need } from './desk-requests';
 import { Screen } from './desk-views';
-import { eventLink, money, sentence, times } from './desk-words';
-import { confirmButton, stepButton } from './step-dialog';
+import { amount, eventLink, money, sentence, times } from './desk-words';
+import { stepButton, waitingButtons } from './step-dialog';
 import { STEPS, type StepForm } from './step-forms';
 
 const KINDS: Record<Need['kind'], [name: string, ...steps: StepForm[]]> = {
@@ -20,11 +20,33 @@ const KINDS: Record<Need['kind'], [name: string, ...steps: StepForm[]]> = {
 
 function tools(need: Need): unknown {
   if (need.is_for_operators && person.is_staff) return html`<span class="soft">For operators</span>`;
-  if (need.waiting) return confirmButton(need.waiting);
+  if (need.waiting) return waitingButtons(need.waiting);
   const [, ...steps] = KINDS[need.kind];
-  return (need.has_eliminations ? [STEPS.out, ...steps] : steps).map((step, index) =>
+  return (need.has_eliminations ? [STEPS.out, STEPS.back, ...steps] : steps).map((step, index) =>
     stepButton(step, need.event, index ? '' : 'main'),
   );
+}
+
+/** Selects the command before the button and copies it. */
+async function copy({ currentTarget }: Event): Promise<void> {
+  const command = (currentTarget as HTMLElement).previousElementSibling!;
+  getSelection()?.selectAllChildren(command);
+  await navigator.clipboard.writeText(command.textContent);
+}
+
+/** The desk holds no wallet, so the money comes from an operator's own. */
+function deposit(missing: string, maker: string): TemplateResult {
+  if (person.is_staff) return html`<p>Ask an operator to deposit ${money(missing)}. Their desk shows how.</p>`;
+  return html`<p>It needs a deposit of ${money(missing)}. Test and play money arrive by themselves. With real money:</p>
+    <ol class="how">
+      <li>Put that sum, and a little ETH for gas, into a wallet of your own whose key is in the file wallet.key.</li>
+      <li>
+        Run this, which pays for the maker’s wallet:
+        <code>quorumbook account deposit ${maker} ${amount(missing).replaceAll(',', '')} --wallet wallet.key</code>
+        <button @click=${copy}>Copy</button>
+      </li>
+      <li>Wait until the deposit is final on the chain. The maker then quotes, and this row goes away.</li>
+    </ol>`;
 }
 
 const row = (need: Need, maker: string): TemplateResult =>
@@ -33,11 +55,7 @@ const row = (need: Need, maker: string): TemplateResult =>
     <div>
       ${need.event ? eventLink(need.event, need.title) : ''}
       <p>${sentence(times(need.text))}</p>
-      ${
-        need.kind === 'maker_cash'
-          ? html`<p>Deposit ${money(need.missing_cash)} for its wallet, <code>${maker}</code>.</p>`
-          : ''
-      }
+      ${need.kind === 'maker_cash' ? deposit(need.missing_cash, maker) : ''}
     </div>
     <p class="tools">${tools(need)}</p>
   </li>`;

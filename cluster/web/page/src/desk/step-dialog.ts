@@ -8,6 +8,7 @@ import {
   capital,
   counted,
   differenceList,
+  duration,
   evidenceList,
   money,
   outcome,
@@ -16,10 +17,32 @@ import {
   table,
   times,
   warningList,
+  worded,
 } from './desk-words';
 import type { StepForm } from './step-forms';
 
-type Subject = { step: StepForm; event: number } | { waiting: Waiting };
+type Subject = { step: StepForm; event: number } | { waiting: Waiting } | { ending: Waiting };
+
+const endName = (waiting: Waiting): string => (waiting.is_own ? 'Withdraw my signature' : 'Refuse');
+
+function nameOf(subject: Subject): string {
+  if ('step' in subject) return subject.step.name;
+  return 'ending' in subject ? endName(subject.ending) : `Confirm ${subject.waiting.purpose}`;
+}
+
+/** The window starts with the last signature, so only the second person can be told a time. */
+function payday({ window_seconds: seconds, people }: Review): TemplateResult | string {
+  if (!seconds) return '';
+  const time = times(new Date(Date.now() + 1_000 * seconds).toISOString());
+  const when = people.length ? `from now, at about ${time}` : 'after the last signature';
+  return html`<li>It is paid ${duration(seconds)} ${when}, unless somebody disputes it</li>`;
+}
+
+/** Names in quotes come from the log, and are shown exactly as they are. */
+const effect = (line: string): unknown[] =>
+  capital(line)
+    .split(/((?<!\w)'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")/)
+    .map((part, index) => (index % 2 ? html`<b><bdi>${part}</bdi></b>` : worded(part)));
 
 function payoutTable({ payouts, total }: Review): TemplateResult | string {
   if (!payouts.length) return '';
@@ -67,6 +90,7 @@ export class StepDialog extends WorkingView {
   readonly #begin = (): Promise<void> =>
     this.work(async () => {
       const { subject } = this;
+      if ('ending' in subject) return;
       if ('waiting' in subject) return this.#show(await ask('read', { id: subject.waiting.id }));
       this.question = await ask('event', { event: subject.event });
       if (!subject.step.fields) await this.#plan(new FormData());
@@ -103,7 +127,6 @@ export class StepDialog extends WorkingView {
 
   protected override render(): TemplateResult {
     const { subject, review, signed, question } = this;
-    const name = 'step' in subject ? subject.step.name : `Confirm ${subject.waiting.purpose}`;
     return html`<dialog
       class="panel"
       aria-labelledby="step"
@@ -111,11 +134,25 @@ export class StepDialog extends WorkingView {
       @close=${() => this.remove()}
     >
       <div class="stack">
-        <h2 id="step" tabindex="-1">${name}</h2>
+        <h2 id="step" tabindex="-1">${nameOf(subject)}</h2>
         <p class="subject" dir="auto">${review?.title || question?.title}</p>
-        ${signed ? this.#outcome(signed) : html`${this.#form()} ${review && this.#review(review)}`}
+        ${signed ? this.#outcome(signed) : 'ending' in subject ? this.#ending(subject.ending) : html`${this.#form()} ${review && this.#review(review)}`}
       </div>
     </dialog>`;
+  }
+
+  #ending({ id, is_own: isOwn, purpose, people }: Waiting): TemplateResult {
+    const end = (): Promise<void> =>
+      this.work(async () => {
+        this.signed = await ask('end', { id, is_own: isOwn }).finally(() => dispatchEvent(new Event(CHANGED)));
+      });
+    return html`<p>This ends the signature of ${people.join(' and ')} for ${purpose}, so nobody can confirm it.</p>
+      <p>Markets that it has halted stay halted until two people open them, because somebody may have read it.</p>
+      ${failure(this.trouble)}
+      <p class="tools read-first">
+        <button @click=${this.#close}>Back</button>
+        <button class="main" ?disabled=${this.isBusy} @click=${end}>End the signature</button>
+      </p>`;
   }
 
   /** It stays in the page during the review, so that Back finds what was typed. */
@@ -145,7 +182,7 @@ export class StepDialog extends WorkingView {
           : ''
       }
       <ul class="effects">
-        ${review.effects.map((line) => html`<li>${capital(line)}</li>`)}
+        ${review.effects.map((line) => html`<li>${effect(line)}</li>`)} ${payday(review)}
       </ul>
       ${quotation('Evidence', review.evidence)} ${quotation('Note', review.note)} ${payoutTable(review)}
       ${ruleList(review.rules)} ${precautions(review)}
@@ -179,7 +216,9 @@ const opening = (subject: Subject) => (): void => document.body.append(Object.as
 export const stepButton = (step: StepForm, event: number, look = ''): TemplateResult =>
   html`<button class=${look} @click=${opening({ step, event })}>${step.name}</button>`;
 
-export const confirmButton = (waiting: Waiting): TemplateResult =>
-  waiting.is_own
-    ? html`<span class="soft">You have signed</span>`
-    : html`<button class="main" @click=${opening({ waiting })}>Read and confirm</button>`;
+export function waitingButtons(waiting: Waiting): TemplateResult {
+  const end = html`<button @click=${opening({ ending: waiting })}>${endName(waiting)}</button>`;
+  return waiting.is_own
+    ? html`<span class="soft">You have signed</span> ${end}`
+    : html`<button class="main" @click=${opening({ waiting })}>Read and confirm</button> ${end}`;
+}

@@ -114,6 +114,16 @@ function wantedWinner(form: FormData, { markets }: Question): object {
   };
 }
 
+const eliminated = (question: Question): Market[] =>
+  mainOf(unsettled(question)).filter((team) => team.result === 0 && !team.follows_winner);
+
+const wantedElimination = (form: FormData): object => ({
+  step: 'out',
+  out: form.getAll('out'),
+  back: form.getAll('back'),
+  evidence: text(form, 'evidence'),
+});
+
 export const STEPS = {
   winner: {
     name: 'Give the result',
@@ -127,15 +137,17 @@ export const STEPS = {
     fields: (question) => {
       const teams = mainOf(unsettled(question));
       return html`${options('checkbox', 'out', 'Out', optionsOf(teams.filter((team) => team.result === null || team.follows_winner || team.stage === 'disputed')))}
-      ${options('checkbox', 'back', 'Back in, because it was a mistake', optionsOf(teams.filter((team) => team.result === 0 && !team.follows_winner)))}
       ${evidence}`;
     },
-    wanted: (form) => ({
-      step: 'out',
-      out: form.getAll('out'),
-      back: form.getAll('back'),
-      evidence: text(form, 'evidence'),
-    }),
+    wanted: wantedElimination,
+  },
+  back: {
+    name: 'Correct an elimination',
+    isOffered: (question) => question.is_exclusive && !question.teams.length && eliminated(question).length > 0,
+    fields: (question) =>
+      html`${options('checkbox', 'back', 'Back in, because it was a mistake', optionsOf(eliminated(question)))}
+      ${options('checkbox', 'out', 'Out instead, if any', optionsOf(mainOf(alive(question))))} ${evidence}`,
+    wanted: wantedElimination,
   },
   settle: {
     name: 'Settle some markets',
@@ -221,8 +233,17 @@ export const STEPS = {
   add: {
     name: 'Add a late team',
     isOffered: (question) => question.spare > 0,
-    fields: () => html`<label>Team<input name="name" required autocomplete="off" /></label>`,
-    wanted: (form) => ({ step: 'add', name: text(form, 'name') }),
+    fields: (question) =>
+      html`<label>Team<input name="name" required autocomplete="off" /></label> ${
+          question.markets.some((market) => market.liquidity)
+            ? html`<label>Starting price<input name="price" inputmode="decimal" autocomplete="off" /></label>
+                <small
+                  >Such as 0.20 or 20%. Without one, it starts as an average team. Your signature sets it for
+                  good.</small
+                >`
+            : ''
+        }`,
+    wanted: (form) => ({ step: 'add', name: text(form, 'name'), price: text(form, 'price') }),
   },
   fund: {
     name: 'Fund the maker',
