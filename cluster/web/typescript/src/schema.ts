@@ -2437,7 +2437,7 @@ export interface paths {
       path?: never;
       cookie?: never;
     };
-    /** Get a user's money, deposits, withdrawals, newest orders and counterparties */
+    /** Get a user's money, deposits, withdrawals, positions, payouts, orders and counterparties */
     get: operations['get_user'];
     put?: never;
     post?: never;
@@ -5312,6 +5312,7 @@ export interface components {
      * @description Where a user's money is, the main account's newest orders, and the largest counterparties.
      *
      *     `in_wallet` is USDC that the user has not deposited, and is no part of the total in `funds`.
+     *     `positions` are the main account's 100 largest, and `payouts` and `changes` its newest.
      */
     UserReport: {
       user: components['schemas']['UserView'];
@@ -5320,6 +5321,9 @@ export interface components {
       };
       in_wallet: string | null;
       transfers: components['schemas']['MoneyMove'][];
+      positions: components['schemas']['UserPosition'][];
+      payouts: components['schemas']['CashChange'][];
+      changes: components['schemas']['CashChange'][];
       orders: components['schemas']['TitledOrder'][];
       counterparties: components['schemas']['PairView'][];
       notes: string[];
@@ -5334,6 +5338,28 @@ export interface components {
       stage: string;
       transaction: string | null;
       payable_at: number | null;
+    };
+    /**
+     * UserPosition
+     * @description The shares that a user holds in a market, what they have cost, and what they are worth.
+     */
+    UserPosition: {
+      title: string;
+      yes: string;
+      no: string;
+      cost: string;
+      value: string;
+    };
+    /**
+     * CashChange
+     * @description A fill, a payout or another entry of the statement, with the cash that it has left.
+     */
+    CashChange: {
+      time: number;
+      what: string;
+      title: string | null;
+      amount: string;
+      cash: string;
     };
     /**
      * TitledOrder

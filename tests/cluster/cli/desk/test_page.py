@@ -317,7 +317,7 @@ def test_form_lists_a_tournament_that_gets_a_late_team_and_a_maker_and_is_closed
     first.fill({"The most": "101"})
     expect(first.dialog.get_by_role("alert")).to_contain_text("budget")
     first.fill({"The most": "20", "price of Ants": "0.5"})
-    expect(first.dialog).to_contain_text("starts at 0.5000 in 'Ants'")
+    expect(first.dialog).to_contain_text("starts at 0.50 in 'Ants'")
     first.sign("Done")
     first.press("Close early")
     first.sign(WAITS)
