@@ -224,7 +224,7 @@ def test_a_wrong_signature_is_withdrawn_or_refused_with_a_button(team: Team) -> 
     )
     team.listed(f"event,market,closes\n{title},{title},in 3d\n")
     for person, button in ((first, "Withdraw my signature"), (second, "Refuse")):
-        first.go("Markets")
+        first.search("council")
         first.page.get_by_role("link", name="Will the council").click()
         first.press("Give the result")
         first.fill(EVIDENCE, "No")
