@@ -192,7 +192,7 @@ async def top_up_here(root: Path, wallet: bytes) -> None:
 
     client = Client.local(root)
     try:
-        await keep_funded(client, partial(asyncio.to_thread, give))
+        await keep_funded(client, lambda address, amount: asyncio.to_thread(give, address, amount))
     finally:
         await client.close()
 

@@ -22,7 +22,7 @@ from quorumbook.cluster.services.markets.maker.memory import Memory
 from quorumbook.cluster.services.markets.maker.quoting import Group, Quoter
 from quorumbook.cluster.services.markets.maker.shortfall import missing_cash
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings
-from quorumbook.node.domain.terms import Intent, TimeInForce
+from quorumbook.node.domain.terms import Intent, MarketState, TimeInForce
 from tests.cluster.services.markets.maker.test_maker import WALLET, book
 from tests.support.markets import USDC, nodes_in_process
 
@@ -36,6 +36,7 @@ class Cup:
 
     async def start(self, exchange, spare, cash):
         shared = {"event": "Cup", "exclusive": "yes", "spare": str(spare), "liquidity": "100"}
+        shared["challenge"] = "1s"
         file = read_form([shared | {"market": name} for name in ("Owls", "Bears", "Foxes")])
         self.plan, self.exchange, self.operator = file.events[0], exchange, exchange.operator
         cup = await listing.survey(self.operator, self.plan)
@@ -211,8 +212,12 @@ def test_limit_holds_for_a_team_that_joins_after_the_favourite_is_out() -> None:
                 await cup.rest()
                 for team in (1, 2):
                     await cup.buy(team, Intent.BUY_NO, 10**7)
-            await cup.operator.admin.close_market(3)
-            await cup.operator.admin.resolve_market(3, 0)
+            await cup.operator.admin.propose_markets(1, [3], 0, bytes(32))
+
+            async def is_out():
+                return (await cup.operator.queries.market(3)).state == MarketState.RESOLVED
+
+            await cup.exchange.until(is_out)
             await cup.add(LATE, 2_050)
             await cup.rest()
             assert (await cup.best(LATE))[1] == 2_100
