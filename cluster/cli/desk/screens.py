@@ -3,6 +3,7 @@
 Amounts and times are texts, because a browser's numbers cannot hold them.
 """
 
+import time
 from collections import Counter
 from collections.abc import Awaitable, Iterator, Sequence
 from typing import Final
@@ -148,6 +149,7 @@ def review_json(found: Review) -> Json:
         "title": found.title,
         "effects": found.effects,
         "window_seconds": found.window_seconds,
+        "paid_at": time_json(time.time_ns() + found.window_seconds * NANOSECONDS_PER_SECOND),
         "payouts": payouts,
         "total": usdc(sum(payout.to_yes + payout.to_no for payout in found.payouts)),
         "evidence": found.evidence,

@@ -61,6 +61,7 @@ export interface Review {
   people: string[];
   effects: string[];
   window_seconds: number;
+  paid_at: string;
   halts: number;
   disputes: number;
   payouts: { market: number; title: string; price: number; sides: string[]; to_yes: string; to_no: string }[];

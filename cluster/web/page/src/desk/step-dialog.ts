@@ -31,17 +31,16 @@ function nameOf(subject: Subject): string {
 }
 
 /** The window starts with the last signature, so only the second person can be told a time. */
-function payday({ window_seconds: seconds, people }: Review): TemplateResult | string {
+function payday({ window_seconds: seconds, paid_at: paidAt, people }: Review): TemplateResult | string {
   if (!seconds) return '';
-  const time = times(new Date(Date.now() + 1_000 * seconds).toISOString());
-  const when = people.length ? `from now, at about ${time}` : 'after the last signature';
+  const when = people.length ? `from now, at about ${times(paidAt)}` : 'after the last signature';
   return html`<li>It is paid ${duration(seconds)} ${when}, unless somebody disputes it</li>`;
 }
 
 /** Names in quotes come from the log, and are shown exactly as they are. */
 const effect = (line: string): unknown[] =>
   capital(line)
-    .split(/((?<!\w)'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")/)
+    .split(/(\B'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")/)
     .map((part, index) => (index % 2 ? html`<b><bdi>${part}</bdi></b>` : worded(part)));
 
 function payoutTable({ payouts, total }: Review): TemplateResult | string {
