@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-TMCU2MXL.js";import"./chunk-DKTB33HP.js";import"./chunk-IVD5BUGN.js";import"./chunk-6WH3VNN7.js";import"./chunk-QR4VDYGK.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};
