@@ -87,7 +87,9 @@ class OrderedLine:
     def enter(self, kind: Kind, made: int, scopes: tuple[Scope, ...] = ()) -> Call:
         """Give a call its place, which is the last one if later calls have left already."""
         self._unstarted.discard(made)
-        rank = made if made > self._last_written else next_number()
+        rank = made
+        if made < self._last_written:
+            rank = self._last_written = next_number()  # Calls that begin after it stay behind it.
         call = Call(kind, made, rank, _now() + self._api.retry_seconds)
         call.scopes = scopes
         if self._waiting and self._waiting[-1].rank > rank:
@@ -175,7 +177,7 @@ class OrderedLine:
             self._unstarted.clear()
             self._plan()
         if socket is None:
-            if self._task is None and (self._waiting or self._returned or self._cancels):
+            if self._task is None and self._has_unsent():
                 if now < self._connect_at:
                     self._plan_at(self._connect_at)
                 else:
@@ -199,6 +201,11 @@ class OrderedLine:
             self._write(socket, leaving, now, look_up=False)
         elif not (self._waiting or self._in_flight or self._returned):
             self._lifetime = LIFETIME_SECONDS
+
+    def _has_unsent(self) -> bool:
+        """Return whether a call needs the connection. A cancel may be on its way over HTTP."""
+        unsent = (one for one in self._waiting if not one.is_cancel and not one.result.done())
+        return bool(self._returned or self._cancels) or any(one.message for one in unsent)
 
     def _drop_ended(self) -> None:
         while self._waiting and self._has_ended(self._waiting[0]):
@@ -278,7 +285,7 @@ class OrderedLine:
             elif not self._end_if_covered(call):
                 insort(self._waiting, call, key=_rank_of)
         self._round += 1
-        self._give_up(first, before=max(now, self._resume_at))
+        self._give_up(first, before=max(now, self._resume_at), spares_cancels=True)
 
     # Answers.
 
@@ -375,7 +382,9 @@ class OrderedLine:
                 self._api.note_unknown(error, call.key)
             call.result.set_exception(error)
 
-    def _give_up(self, error: ApiError, before: float = inf) -> None:
+    def _give_up(
+        self, error: ApiError, before: float = inf, *, spares_cancels: bool = False
+    ) -> None:
         """End the calls that wait for an attempt, if their patience ends before a time."""
         calls: Iterable[Call] = (
             *self._returned,
@@ -385,7 +394,7 @@ class OrderedLine:
         )
         for call in calls:
             is_unsent = call.rank in self._cancels if call.is_cancel else bool(call.message)
-            if is_unsent and call.deadline < before:
+            if is_unsent and call.deadline < before and not (call.is_cancel and spares_cancels):
                 self._fail(call, error)
                 self._cancels.pop(call.rank, None)
                 call.doubt, call.has_run = None, False

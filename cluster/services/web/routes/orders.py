@@ -1,13 +1,14 @@
 """Operations on orders."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from random import SystemRandom
 from typing import Annotated, Any, Final
 
 import msgspec
 from msgspec import Meta
 
-from quorumbook.client import ClientError, NewOrder
+from quorumbook.client import ClientError, NewOrder, RejectedError
 from quorumbook.client.parlay_legs import is_parlay
 from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import OrderRecord
@@ -229,8 +230,27 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
 @operations.delete("/v1/orders/{order_id:int}", kind=Kind.CANCEL)
 async def cancel_order(call: Call, query: OneCancelQuery) -> Cancelled:
     """Cancel an order."""
-    account, order_id = call.account, call.path["order_id"]
-    name = EVEN_IF_WAITING if query.even_if_waiting else 0
+    return await _cancel(
+        call, call.path["order_id"], EVEN_IF_WAITING if query.even_if_waiting else 0
+    )
+
+
+@operations.delete("/v1/orders/by-client-id/{client_order_id}", kind=Kind.CANCEL)
+async def cancel_order_by_client_id(call: Call, query: OneCancelQuery) -> Cancelled:
+    """Cancel an order by the id that you gave it."""
+    name = client_id_in_path(call.path["client_order_id"])
+    try:
+        return await _cancel(call, 0, name)
+    except RejectedError as error:
+        if error.code is not Code.ORDER_WAITING or not query.even_if_waiting:
+            raise
+    order, _ = await live_order(_queries(call), call.account, client_order_id=name)
+    # The exchange reaches a waiting order only by its own ID. 0 names none, as if it had closed.
+    return await _cancel(replace(call, turn=None), order.order_id if order else 0, EVEN_IF_WAITING)
+
+
+async def _cancel(call: Call, order_id: int, name: int) -> Cancelled:
+    account = call.account
     reply = await act(
         call,
         lambda orders: execute(orders, lambda frames: frames.cancel(account, 0, order_id, name)),
@@ -238,19 +258,6 @@ async def cancel_order(call: Call, query: OneCancelQuery) -> Cancelled:
         is_cancel=True,
     )
     return Cancelled(reply.log_index, waiting=1 if reply.is_waiting else msgspec.UNSET)
-
-
-@operations.delete("/v1/orders/by-client-id/{client_order_id}", kind=Kind.CANCEL)
-async def cancel_order_by_client_id(call: Call) -> Done:
-    """Cancel an order by the id that you gave it."""
-    name = client_id_in_path(call.path["client_order_id"])
-    reply = await act(
-        call,
-        lambda orders: orders.cancel(0, client_order_id=name, account=call.account),
-        "cancel",
-        is_cancel=True,
-    )
-    return Done(reply.log_index)
 
 
 @operations.delete("/v1/orders", shares_answer=True, kind=Kind.CANCEL)

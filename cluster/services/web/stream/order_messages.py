@@ -95,14 +95,12 @@ class StreamCancel(Command, tag="cancel"):
 
     def as_rest(self) -> RestCall:
         """Return the same request in REST. Raises Problem."""
+        query = {"query": orders.OneCancelQuery(self.even_if_waiting)}
         if self.order_id and not self.client_order_id:
-            path = {"order_id": read_id(self.order_id, "order_id")}
-            return orders.cancel_order, path, {"query": orders.OneCancelQuery(self.even_if_waiting)}
-        if self.even_if_waiting:
-            raise invalid("even_if_waiting", "this needs the order_id")
+            return orders.cancel_order, {"order_id": read_id(self.order_id, "order_id")}, query
         if self.client_order_id and not self.order_id:
-            name = {"client_order_id": str(read_client_id(self.client_order_id))}
-            return orders.cancel_order_by_client_id, name, _NONE
+            path = {"client_order_id": str(read_client_id(self.client_order_id))}
+            return orders.cancel_order_by_client_id, path, query
         raise invalid("order_id", "give either order_id or client_order_id")
 
 

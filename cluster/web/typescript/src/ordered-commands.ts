@@ -40,9 +40,10 @@ const ROUTES: Route[] = [
   [
     'DELETE',
     /^\/v1\/orders\/by-client-id\/([^/]+)$/,
-    [],
+    ['even_if_waiting'],
     // A later order may have the same ID.
-    ({ name }) => cancelOf({ op: 'cancel', client_order_id: name }, clientScope(name)),
+    ({ name, query }) =>
+      cancelOf({ op: 'cancel', client_order_id: name, even_if_waiting: true, ...query }, clientScope(name)),
   ],
   [
     'DELETE',

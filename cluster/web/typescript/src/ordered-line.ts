@@ -266,7 +266,7 @@ export class OrderedLine {
     for (const call of returned) if (call.rank < this.#lastRun) this.#fail(call, overtaken(call.refusal!));
     this.#waiting = [...returned.filter((call) => !this.#endIfCovered(call)), ...this.#waiting].sort(byRank);
     this.#round++;
-    this.#giveUp(returned[0]!.refusal!, Math.max(time, this.#resumeAt));
+    this.#giveUp(returned[0]!.refusal!, Math.max(time, this.#resumeAt), { sparesCancels: true });
   }
 
   // Answers.
@@ -365,10 +365,10 @@ export class OrderedLine {
   }
 
   /** Ends the calls that wait for an attempt, if their patience ends before a time. */
-  #giveUp(error: ApiError, before = Infinity): void {
+  #giveUp(error: ApiError, before = Infinity, { sparesCancels = false } = {}): void {
     for (const call of [...this.#returned, ...this.#aside, ...this.#waiting, ...this.#cancels]) {
       const isUnsent = call.isCancel ? this.#cancels.has(call) : call.message !== '';
-      if (!isUnsent || call.deadline >= before) continue;
+      if (!isUnsent || call.deadline >= before || (call.isCancel && sparesCancels)) continue;
       this.#fail(call, error);
       this.#cancels.delete(call);
       [call.doubt, call.hasRun] = [undefined, false];

@@ -24,7 +24,8 @@ export async function writeInOrder(line: OrderedLine, write: Write): Promise<Jso
   signal?.addEventListener('abort', abandon);
   try {
     if (!isCancel) return await line.send(call, write.command, write.key);
-    const covered = write.event && line.hasOrdersBefore(call) ? await scopesOfEvent(write, write.event) : scopes;
+    let covered = scopes;
+    if (write.event) covered = line.hasOrdersBefore(call) ? await scopesOfEvent(write, write.event) : [];
     signal?.throwIfAborted();
     line.cover(call, covered);
     return await cancel(line, call, write);

@@ -2691,17 +2691,6 @@ export interface components {
       waiting?: number;
     };
     /**
-     * Done
-     * @description A command that the exchange has executed. `repeated`: for an earlier, equal request.
-     */
-    Done: {
-      log_index: number;
-      /** @default accepted */
-      status: string;
-      /** @default false */
-      repeated: boolean;
-    };
-    /**
      * CancelledAll
      * @description `cancelled` counts the orders that left the book at once; the others trade no more.
      *
@@ -2913,6 +2902,17 @@ export interface components {
        * @example 412.8
        */
       shares: string;
+    };
+    /**
+     * Done
+     * @description A command that the exchange has executed. `repeated`: for an earlier, equal request.
+     */
+    Done: {
+      log_index: number;
+      /** @default accepted */
+      status: string;
+      /** @default false */
+      repeated: boolean;
     };
     /**
      * SharesRequest
@@ -6260,7 +6260,9 @@ export interface operations {
   };
   cancel_order_by_client_id: {
     parameters: {
-      query?: never;
+      query?: {
+        even_if_waiting?: boolean;
+      };
       header?: {
         /** @description The same request with the same key runs once */
         'Idempotency-Key'?: string;
@@ -6278,7 +6280,7 @@ export interface operations {
           [name: string]: unknown;
         };
         content: {
-          'application/json': components['schemas']['Done'];
+          'application/json': components['schemas']['Cancelled'];
         };
       };
       /** @description Not done */

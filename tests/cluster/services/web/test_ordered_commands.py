@@ -106,7 +106,20 @@ async def test_cancel_whose_task_begins_after_a_write_ends_no_later_order(venue,
         await web.cancel_all()
         _, placed = await all_of(bid(web, venue.market), replace(web))
         assert [one.order_id for one in await web.orders()] == [placed.order_id]
+        late = web.cancel_all()
+        await bid(web, venue.market)
+        _, placed = await all_of(late, bid(web, venue.market))
+        assert [one.order_id for one in await web.orders()] == [placed.order_id]
         await web.cancel_all()
+
+
+@in_event_loop
+async def test_impatient_client_can_cancel_right_after_a_lost_connection(venue, key):
+    async with through_network(venue, key, retry_seconds=2.2) as (web, network):
+        network.next_faults = ["lost answer"]
+        assert (await failure_of(bid(web, venue.market)))[0] == "unknown"
+        assert (await web.cancel_all()).is_ordered
+        assert not await web.orders()
 
 
 @on_trial

@@ -144,10 +144,13 @@ def test_cancel_returns_beside_waiting_orders_and_keeps_a_remainder_from_resting
             first = min(await web.orders(one.market), key=lambda order: int(order.order_id))
             done = await web.cancel(first.order_id)
             assert (done.cancelled, done.waiting) == (0, 1)
+            last = max(await web.orders(one.market), key=lambda order: int(order.order_id))
+            path = f"/v1/orders/by-client-id/{last.client_order_id}"
+            assert (await web.request("DELETE", path, query={"even_if_waiting": True}))["waiting"]
             assert not any(taker.done() for taker in takers)
             placed, *others = await asyncio.gather(*takers)
             assert (placed.filled, placed.after_delay.reason) == (10, "user")
-            assert (await web.cancel_all()).cancelled == len(others)
+            assert (await web.cancel_all()).cancelled == len(others) - 1
 
     with ThreadPoolExecutor(1) as thread:
         thread.submit(asyncio.run, scenario()).result()
