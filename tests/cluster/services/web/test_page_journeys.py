@@ -252,7 +252,7 @@ def test_browser_chooses_the_language_and_the_user_can_switch(
 
 
 def test_only_a_browser_from_before_2022_gets_a_warning(open_phone: Open) -> None:
-    (styles,) = (one.read_text() for one in PAGES.glob("assets/*.css"))
+    (styles,) = (one.read_text() for one in PAGES.glob("assets/page-*.css"))
     assert "light-dark(" not in styles
     page = open_phone(LINK, color_scheme="dark")
     expect(page.locator("#ticket")).to_have_css("background-color", "rgb(15, 18, 23)")
