@@ -107,7 +107,7 @@ def test_key_from_the_page_trades_until_its_owner_stops_it(
 
     page.goto("/agents?lang=pt")
     page.locator("article summary").click()
-    expect(page.locator("article li")).to_contain_text("Tentou comprar 50")
+    expect(page.locator("article details li")).to_contain_text("Tentou comprar 50")
 
 
 def test_interrupted_agent_gets_its_key_later_and_loses_it_when_removed(visitor: Visitor) -> None:
