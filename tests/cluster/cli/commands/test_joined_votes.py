@@ -95,6 +95,7 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
         "answer: NO for 1 other market",
         "it replaces YES for 'Lions' (market 4)",
         "it decides the dispute about 'Lions' (market 4)",
+        "it is paid 1h after the last signature, unless it is disputed",
         "evidence, with the hash in the vote: 'It ended 0:2.'",
         "rules, with the hash in the log: 'The Eagles lift the cup.'",
     ]
@@ -266,7 +267,7 @@ def test_joining_operator_reads_which_rival_holds_up_a_winner(qb: Terminal) -> N
         vote = id_in(qb("resolution", *words, code=VOTED))
         about: list[str] = qb("votes", "list")["votes"][0]["about"]
         qb(*SECOND, "votes", "join", vote, "--yes", code=code)
-        return about[3:-1]
+        return about[3 : about.index("evidence: none")]
 
     assert effects_of("propose", right, "1", code=0) == [
         f"{stays} holds up this result until it is decided as NO"

@@ -190,7 +190,7 @@ def test_support_sees_the_payout_that_explains_a_users_cash(venue: Venue) -> Non
     offer(venue.trader(), market, "no", "0.45", "10")
     offer(buyer, market, "yes", "0.55", "10")
     reader, account = reader_on_the_site(venue), buyer("GET", "/v1/session").json["account"]
-    wallet = as_reader(venue, "account", "show", str(account))["address"]
+    wallet = "0x" + as_reader(venue, "account", "show", str(account))["address"]
     type_in(venue.terminal, "market", "close", str(market))
     type_in(venue.terminal, "resolution", "propose", str(market), "1")
 
