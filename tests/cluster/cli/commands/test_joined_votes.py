@@ -182,6 +182,7 @@ def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
     assert honest == [
         f"question: 'Owls v Foxes' (event {event})",
         f"answer: YES for 'Owls v Foxes' (market {market}), where YES is 'Owls' and NO is 'Foxes'",
+        "it is paid 2h after the last signature, unless it is disputed",
         "evidence, with the hash in the vote: 'Seen.'",
     ]
     mark = f"NOT CONFIRMED BY THE LOG: the catalogue calls market {market} 'Foxes v Owls'"
