@@ -57,5 +57,5 @@ def _result(task):
         answer = task.result()
     except ApiError as error:
         return {"status": error.status, "code": error.code}
-    said = {name: getattr(answer, name, None) for name in ("log_index", "is_ordered")}
-    return {"status": "accepted", **said}
+    fields = {name: getattr(answer, name, None) for name in ("log_index", "is_ordered")}
+    return {"status": "accepted", **fields}
