@@ -64,14 +64,16 @@ class OwnerRates:
         theirs, ours = self._of_exchange.times(share.factor), share.rate_of(Quota.WRITES)
         return Rate(min(theirs.a_second, ours.a_second), min(theirs.burst, ours.burst))
 
-    def pace(self, share: Share, orders: float) -> None:
-        """Count ordered commands. Raises Problem if the exchange's limit might reject them.
+    def limit_of(self, share: Share) -> TokenBucket | None:
+        """Return what is left of the exchange's limit; None if this process's quota is stricter."""
+        bucket = self._bucket_of(share)
+        return None if bucket.rate == share.rate_of(Quota.WRITES) else bucket
+
+    def pace(self, bucket: TokenBucket, orders: float) -> None:
+        """Count ordered commands against `limit_of`. Raises Problem if that might reject them.
 
         A reserve stays unused, because the nodes count each command a little later.
         """
-        bucket = self._bucket_of(share)
-        if bucket.rate == share.rate_of(Quota.WRITES):
-            return  # That quota is the stricter one.
         needed = min(orders + bucket.rate.burst * _RESERVE, bucket.rate.burst)
         if wait_seconds := bucket.take(needed, self._shares.clock()):
             code, wait_ms = Code.RATE_EXCEEDED, math.ceil(wait_seconds * 1_000)

@@ -83,7 +83,8 @@ class OrderedTrader(Trader):
         share = services.shares.of_account(call.account)
         if turn.effect is Effect.TRADES and not turn.looks_up:
             await turn.wait()
-            services.rates.pace(share, services.rates.amend_cost)
+            if (limit := services.rates.limit_of(share)) is not None:
+                services.rates.pace(limit, services.rates.amend_cost)
         elif not (turn.looks_up or call.caller.slot or services.owners.requires_signatures):
             services.rates.count(share, services.rates.cancel_cost)  # An approval's are free.
         return await endpoint.run(call, arguments)

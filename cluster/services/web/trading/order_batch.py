@@ -16,7 +16,6 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client import ClientError, RejectedError, Reply
-from quorumbook.client.commands import delayed_orders
 from quorumbook.client.commands.command_sender import Write
 from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.cluster.services.web.fairness.command_queue import WAIT_SECONDS
@@ -40,6 +39,7 @@ from quorumbook.cluster.services.web.venue.ordered_turns import TOO_FAST, Ordere
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
 from quorumbook.cluster.services.web.views.order_views import OrderRequest, Placed, with_uuid
 from quorumbook.cluster.services.web.views.quote_views import QuoteRequest
+from quorumbook.node.domain.terms import MAY_WAIT, POST_ONLY
 from quorumbook.node.protocol.command_frames import CommandFrames
 
 STILL_RUNNING: Final = "still_running"
@@ -93,6 +93,7 @@ class OrderBatch:
         self._share = call.services.shares.of_account(call.account)
         self._turn = call.turn if isinstance(call.turn, OrderedTurn) else None
         self._looks_up = self._turn is not None and self._turn.looks_up
+        self._limit = call.services.rates.limit_of(self._share)
 
     async def run(self) -> None:
         """Check and send the parts. Raises ClientError or Problem if none can be checked."""
@@ -127,11 +128,13 @@ class OrderBatch:
     async def _check(self, part: Part) -> None:
         """Read a part, and answer it if it is a retry or a look-up."""
         call, body, key, account = self._call, part.body, part.key, self._account
+        size = len(body.orders) if isinstance(body, QuoteRequest) else 1
         if self._turn is not None and not self._looks_up:
             if refusal := self._turn.refusal(part.at):
                 raise refusal
-            call.services.rates.pace(self._share, _size_of(part))
-        if writes := _size_of(part) - (not part.at):
+            if self._limit is not None:
+                call.services.rates.pace(self._limit, size)
+        if writes := size - (not part.at):
             self._share.take(Quota.WRITES, writes)
         path = "/v1/quotes" if isinstance(body, QuoteRequest) else "/v1/orders"
         request = request_of("POST", path, {"body": body})
@@ -222,7 +225,7 @@ class OrderBatch:
         if turn is not None:
             turn.leave()
         for part in parts:
-            if part.outcome is None:
+            if part.outcome is None and (not part.reply.done() or part.reply.exception()):
                 await self._wait_for_reply(part)
 
     async def _wait_for_reply(self, part: Part) -> None:
@@ -299,10 +302,6 @@ class OrderBatch:
             self._retries.end_part((self._account, part.key), outcome, self._call.signature)
 
 
-def _size_of(part: Part) -> int:
-    return len(part.body.orders) if isinstance(part.body, QuoteRequest) else 1
-
-
 def _unknown(code: str, reason: str) -> Problem:
     return Problem(504, code, f"{reason}: ask again", status=UNKNOWN)
 
@@ -313,6 +312,14 @@ def _nothing(frames: CommandFrames) -> None:
 
 def _write_order(account: int, one: OrderTerms) -> Write:
     """Return what writes an order that may wait. Sent twice instead, it would lose its place."""
-    terms = (one.market, one.client_order_id or 0, one.price, one.intent, one.time_in_force)
-    rest = (one.lots, one.expiry_ns, 0, one.self_trade, one.flags, one.spend, one.group)
-    return delayed_orders.OrderTerms(account, *terms, *rest).write(may_wait=True)
+    flags = one.flags if one.time_in_force == POST_ONLY else one.flags | MAY_WAIT
+    terms = (
+        one.market,
+        one.client_order_id or 0,
+        one.price,
+        one.intent,
+        one.time_in_force,
+        one.lots,
+    )
+    more = (one.expiry_ns, 0, one.self_trade, flags, one.spend, one.group)
+    return lambda frames: frames.place_with_terms(account, *terms, *more)
