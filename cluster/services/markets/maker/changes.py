@@ -38,6 +38,7 @@ class Wanted(NamedTuple):
     """A further limit on the steps for YES, while a team that has no price could win."""
     least_yes: int = 0
     """The lowest bid for YES."""
+    least_no: int = 0
 
 
 class Placement(NamedTuple):
@@ -87,7 +88,7 @@ def _change_side(
     allowed = {
         step.price: step.lots
         for step in bids(curve, wanted.grid, 2 * wanted.steps, 2 * cash)
-        if not is_yes or step.price >= wanted.least_yes
+        if step.price >= (wanted.least_yes if is_yes else wanted.least_no)
     }
     for price, orders in resting.items():
         is_too_much = sum(one.leaves for one in orders) > allowed.get(price, 0)

@@ -9,7 +9,7 @@ depth ln(sum of exp(s)). Depths, positions and money are in lots here; one lot p
 """
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Final, Self
 
 import msgspec
@@ -34,11 +34,11 @@ class Pool(msgspec.Struct, frozen=True):
     """The most that the maker may lose, whichever team wins."""
     starts: dict[int, float]
     """The score of each team while the maker holds nothing."""
-    floors: dict[int, int] = {}
-    """The starting price of each late team whose YES traders held before it had a price.
+    held: dict[int, dict[int, int]] = {}
+    """For each late team whose YES traders held before it had a price, all positions at its join.
 
     They have it from NO of the other teams, and have paid nothing for it. So the maker buys back
-    only what it has sold, which it does from that price upwards.
+    only what it has sold since, directly or as NO of the others.
     """
 
     @classmethod
@@ -50,6 +50,18 @@ class Pool(msgspec.Struct, frozen=True):
     def curves(self, sold: Mapping[int, int], teams: Iterable[int]) -> dict[int, Curve]:
         """Return curves whose prices add up to 1 over some teams."""
         return curves_of_scores(self._scores(sold, teams), self.depth)
+
+    def floors(self, teams: Collection[int]) -> dict[int, int]:
+        """Return the price at which the maker has bought back all that it has sold of a held team.
+
+        That is its price among `teams` with the positions of its join, so an elimination raises it.
+        """
+        floors = {}
+        for team in self.held.keys() & teams:
+            scores = self._scores(self.held[team], teams)
+            share = math.exp(scores[team] - log_sum(scores.values()))
+            floors[team] = math.ceil(round(share * PRICE_SCALE, 6))
+        return floors
 
     def room(self, sold: Mapping[int, int], place: int) -> float:
         """Return how much more the maker may lose if an outcome wins.
@@ -75,9 +87,8 @@ class Pool(msgspec.Struct, frozen=True):
         starts = {key: price + (taken - sold[key]) / depth for key, price in prices.items()}
         level = self.depth * log_sum(self.starts[market] for market in scores)
         is_held = sold[team] - taken + level > _ROUNDING_LOTS
-        return Pool(
-            depth, self.limit + more, starts, self.floors | ({team: terms.price} if is_held else {})
-        )
+        held = self.held | ({team: dict(sold)} if is_held else {})
+        return Pool(depth, self.limit + more, starts, held)
 
     def _scores(self, sold: Mapping[int, int], teams: Iterable[int]) -> dict[int, float]:
         return {market: self.starts[market] + sold[market] / self.depth for market in teams}

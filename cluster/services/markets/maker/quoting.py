@@ -88,7 +88,8 @@ class _Prices(NamedTuple):
     """The curves without the outcomes that do not trade, if there are any."""
     yes_cash: float = math.inf
     """The most that the bids for YES may cost in each market."""
-    floors: Mapping[int, int] = {}
+    least_yes: Mapping[int, int] = {}
+    least_no: Mapping[int, int] = {}
     is_unknown: bool = False
     """Whether the curve on which the markets have traded is lost."""
 
@@ -217,7 +218,8 @@ class Quoter:
             wanted = wanted._replace(
                 asking=prices.asking.get(listed.number),
                 yes_cash=prices.yes_cash,
-                least_yes=prices.floors.get(listed.number, 0),
+                least_yes=prices.least_yes.get(listed.number, 0),
+                least_no=prices.least_no.get(listed.number, 0),
             )
             cancels, placements = changes(wanted, resting, held.yes_free, held.no_free)
             todo.cancels.extend(cancels)
@@ -312,9 +314,14 @@ class Quoter:
         priced = [number for number in sold if number in pool.starts]
         trading = [number for number in priced if markets[number].state == MarketState.OPEN]
         # As in any exclusive event, it sells YES as if what does not trade could not win. A sale
-        # of all other teams buys back a late one, so that must not count either if it has a floor.
+        # of all other teams buys back a late one, so that must not count either if it is held.
         asking = pool.curves(sold, trading)
-        asking |= pool.curves(sold, [number for number in trading if number not in pool.floors])
+        rivals = [number for number in trading if number not in pool.held]
+        asking |= pool.curves(sold, rivals)
+        least_no = {}
+        if len(rivals) == 1:  # Its NO is YES of the held teams, and only one of those has a price.
+            floors = [*pool.floors(trading).values()]
+            least_no[rivals[0]] = PRICE_SCALE if len(floors) > 1 else sum(floors)
         rooms = [pool.room(sold, number) for number in sold if number not in pool.starts]
         return _Prices(
             markets,
@@ -322,7 +329,8 @@ class Quoter:
             {number: bases.get(number, LATE_TEAM) for number in priced},
             asking,
             min(rooms, default=math.inf) * PRICE_SCALE / len(priced),
-            pool.floors,
+            pool.floors(priced),
+            least_no,
         )
 
     async def _wanted(

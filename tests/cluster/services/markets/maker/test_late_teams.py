@@ -70,6 +70,16 @@ class Cup:
         await self.rest()
         await self.operator.admin.add_outcome(market, f"Late {market}")
 
+    async def eliminate(self, market):
+        await self.operator.admin.propose_markets(1, [market], 0, bytes(32))
+        await self.rest()
+
+        async def is_out():
+            return (await self.operator.queries.market(market)).state == MarketState.RESOLVED
+
+        await self.exchange.until(is_out)
+        await self.rest()
+
     async def buy(self, market, intent, lots, price=9_900):
         with suppress(RejectedError):
             orders = self.trader.orders
@@ -157,6 +167,32 @@ def test_holder_of_no_in_all_teams_gets_no_riskless_profit_from_a_late_team(pric
     asyncio.run(play())
 
 
+@pytest.mark.parametrize("out", [(1,), (1, 2)])
+def test_eliminations_let_a_holder_sell_only_what_the_maker_has_sold_of_a_late_team(out) -> None:
+    async def play():
+        async with running_cup(spare=1) as cup:
+            for _ in range(3):
+                await cup.rest()
+                for team in TEAMS:
+                    assert await cup.buy(team, Intent.BUY_NO, 1_000) == 1_000
+            await cup.add(LATE, 2_000)
+            for team in out:
+                await cup.eliminate(team)
+            assert (await cup.best(LATE))[0] == 0
+            assert await cup.buy(LATE, Intent.BUY_YES, 3_000) == 3_000
+            await cup.rest()
+            assert 0 < await cup.buy(LATE, Intent.BUY_NO, 10**7) <= 3_000
+            await cup.rest()
+            left = [team for team in TEAMS if team not in out]
+            ways_out = [(LATE, Intent.BUY_NO), *((team, Intent.BUY_YES) for team in left)]
+            for market, intent in [*ways_out[:1] * 3, *ways_out[1:] * 3]:
+                await cup.buy(market, intent, 1_000)
+                await cup.rest()
+                assert max(cup.profits()[team - 1] for team in (*left, LATE)) >= 0
+
+    asyncio.run(play())
+
+
 def test_maker_stays_within_its_limit_while_a_late_team_has_no_price() -> None:
     async def play():
         async with running_cup() as cup:
@@ -212,12 +248,7 @@ def test_limit_holds_for_a_team_that_joins_after_the_favourite_is_out() -> None:
                 await cup.rest()
                 for team in (1, 2):
                     await cup.buy(team, Intent.BUY_NO, 10**7)
-            await cup.operator.admin.propose_markets(1, [3], 0, bytes(32))
-
-            async def is_out():
-                return (await cup.operator.queries.market(3)).state == MarketState.RESOLVED
-
-            await cup.exchange.until(is_out)
+            await cup.eliminate(3)
             await cup.add(LATE, 2_050)
             await cup.rest()
             assert (await cup.best(LATE))[1] == 2_100
