@@ -2,7 +2,7 @@
 
 import json
 import re
-from decimal import Decimal
+from decimal import ROUND_DOWN, Decimal
 
 import pytest
 from playwright.sync_api import Page, Route, expect
@@ -43,7 +43,8 @@ def expect_lost_parlay(page: Page, match: int) -> None:
     page.goto("/portfolio")
     page.get_by_role("tab", name="History").click()
     lost = page.get_by_role("row", name="Your parlay did not win")
-    expect(lost).to_contain_text(re.compile(rf"Stake \$10.00.*✕ Owls {match} \(Owls", re.DOTALL))
+    expect(lost).to_contain_text(f"✕ Owls {match} (Owls")
+    expect(lost).to_contain_text("Stake $10.00 · Profit \N{MINUS SIGN}$10.00")
     inspect(page, "parlay-lost")
 
 
@@ -93,7 +94,7 @@ def test_new_visitor_places_a_parlay_wins_and_withdraws(site: Bookmaker, open_ph
     (dropped,) = (
         one["price"] for one in held["legs"] if one["market"] == site.market_of[cancelled]
     )
-    won = Decimal(held["payout"]) * Decimal(dropped)
+    won = (Decimal(held["payout"]) * Decimal(dropped)).quantize(Decimal("0.01"), ROUND_DOWN)
     expect(page.locator("win-banner")).to_contain_text(
         f"Your parlay paid ${won:.2f}", timeout=4 * PATIENCE_MS
     )
