@@ -1,7 +1,8 @@
 """The texts of notes and of disputes. They are kept by their hash, in the event's entry.
 
 Whoever reads one checks it against the hash in the log. So a note is visible only once its
-markets are halted, and no row of the database can change it.
+markets are halted, and no row of the database can change it. The price of a late team waits here
+too, for the person who confirms it.
 """
 
 from collections.abc import Callable, Mapping
@@ -22,15 +23,38 @@ from quorumbook.cluster.runtime.catalogue.tables import (
 
 NOTE_PREFIX: Final = "note:"
 """Tells their keys from those of evidence."""
+_PRICE_PREFIX: Final = "price:"
 
 
 def keep_text(
     transaction: Transaction, event: int, subjects: Subjects, digest: bytes, text: str
 ) -> None:
     """Keep the text with this hash, in place of any other that claims to have it."""
+    _keep(transaction, event, subjects, NOTE_PREFIX + digest.hex(), KeptText(0, text))
+
+
+def keep_price(
+    transaction: Transaction, event: int, subjects: Subjects, command: bytes, price: int
+) -> None:
+    """Keep the price that goes with the body of a command, in place of an earlier one."""
+    _keep(transaction, event, subjects, _price_name(command), KeptText(price, ""))
+
+
+def kept_price(entry: Mapping[str, str], command: bytes) -> int:
+    """Return the price that an event's entry has for the body of a command, or 0."""
+    found = _kept(entry).get(_price_name(command))
+    return found.price if found else 0
+
+
+def _price_name(command: bytes) -> str:
+    return _PRICE_PREFIX + rules_hash(command.hex()).hex()
+
+
+def _keep(
+    transaction: Transaction, event: int, subjects: Subjects, name: str, wanted: KeptText
+) -> None:
     transaction.lock("web_catalogue")
     kept = _kept(own_entry(transaction, Kind.EVENT, event, subjects))
-    name, wanted = NOTE_PREFIX + digest.hex(), KeptText(0, text)
     if kept.get(name) != wanted:
         changes = {"evidence": msgspec.json.encode(kept | {name: wanted}).decode()}
         write_entry(transaction, Kind.EVENT, event, changes, subjects, is_original=True)

@@ -134,6 +134,8 @@ class Action:
     """Whether the engine takes the precautions with the vote. Under rules 9, the signer must."""
     is_waiting: bool = False
     """Whether somebody else has signed it, and this person would confirm it."""
+    funding: Command | None = None
+    """The maker's terms for a late team, which only the last person sends."""
 
     @property
     def parts(self) -> list[Command]:

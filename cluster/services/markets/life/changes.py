@@ -5,7 +5,6 @@ Each plan only reads. It raises RefusedError for a request that does not fit the
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Final
 
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.pipelining import together
@@ -23,6 +22,11 @@ from quorumbook.cluster.services.markets.life.contradictions import (
     reopened,
     require_consistent,
 )
+from quorumbook.cluster.services.markets.life.late_prices import (
+    LATE_PRICES,
+    late_funding,
+    signed_price,
+)
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question, chosen_markets, read_family
 from quorumbook.cluster.services.markets.life.situations import halts_by_market, read_for_step
@@ -36,9 +40,6 @@ from quorumbook.node.domain.identifiers import NAME_SIZE
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import MAX_PRICE, MAX_SUPPLY, MIN_PRICE, PRICE_SCALE
 from quorumbook.node.protocol.command_frames import CommandFrames
-
-_LATE_PRICES: Final = (100, 9_000)
-"""Beyond these, a late team would leave the books very thin."""
 
 
 async def plan_halt(office: Office, event: int, markets: Sequence[str] = ()) -> Action:
@@ -147,8 +148,8 @@ async def plan_postponement(
 async def plan_late_team(office: Office, event: int, name: str, price: int = 0) -> Action:
     """Give a spare place of a tournament a name, and open it.
 
-    Where the maker quotes, the first signature funds the team like the others, at `price` or else
-    as an average team. The log keeps that price, so the second person reads it there.
+    Where the maker quotes, the last signature funds the team like the others: at `price`, or else
+    at that of a signature that waits, or else as an average team.
     """
     name = plain_name(plain_text(name, "the name"))
     if not name or len(name.encode()) > NAME_SIZE:
@@ -165,24 +166,19 @@ async def plan_late_team(office: Office, event: int, name: str, price: int = 0) 
     funded = {one.market: one for one in await office.queries.fundings(event) if one.price}
     if price and not funded:
         raise RefusedError("the maker does not quote here: add the team without a price")
-    if price and not _LATE_PRICES[0] <= price <= _LATE_PRICES[1]:
+    if price and not LATE_PRICES[0] <= price <= LATE_PRICES[1]:
         raise RefusedError("the starting price of a late team is from 0.01 to 0.90")
     if price and not first_teams({market: one.price for market, one in funded.items()}):
         raise RefusedError("its spare places were listed with a price: add the team without one")
-    # A place keeps the price of a signature that has ended, so that place comes first.
-    priced = [market.number for market in spare if market.number in funded]
-    fitting = [number for number in priced if price in {0, funded[number].price}]
-    fitting += [market.number for market in spare if market.number not in funded]
+    fitting = [one.number for one in spare if not price or one.number not in funded]
     if not fitting:
-        raise RefusedError("each spare place has another price for good: add the team without one")
-    number, found = fitting[0], list[Command]()
-    if funded and number not in funded:
-        teams = sum(bool(market.name) for market in question.unsettled)
-        price = price or max(_LATE_PRICES[0], PRICE_SCALE // (teams + 1))
-        liquidity = max(one.liquidity for one in funded.values())
-        await require_budget(office.client, liquidity)
-        found.append(Command.of(lambda frames: frames.maker_fund(number, price, liquidity)))
-    return Action((*found, Command.of(lambda frames: frames.outcome_add(number, name))))
+        raise RefusedError("each spare place has a price for good: add the team without one")
+    adding = Command.of(lambda frames: frames.outcome_add(fitting[0], name))
+    if not price and adding in map(Command.voted, await office.votes()):
+        price = signed_price(question, adding)
+    if funding := await late_funding(office, question, adding, price):
+        await require_budget(office.client, funding.number("liquidity"))
+    return Action((adding,), funding=funding)
 
 
 def require_trading_rival(question: Question) -> None:
@@ -226,7 +222,7 @@ async def plan_funding(
     wanted = [given.get(market.number, market.last_price) for market in markets]
     if question.event.exclusive and first_teams(funded):  # These are late teams.
         usual = PRICE_SCALE // len([market for market in question.unsettled if market.name])
-        starts = [min(max(price or usual, _LATE_PRICES[0]), _LATE_PRICES[1]) for price in wanted]
+        starts = [min(max(price or usual, LATE_PRICES[0]), LATE_PRICES[1]) for price in wanted]
     else:
         starts = starting_prices(wanted, is_exclusive=bool(question.event.exclusive))
     write = partial(CommandFrames.maker_fund, liquidity=liquidity)

@@ -268,11 +268,10 @@ class Reviewer:
         if command.kind not in {commands.EVENT_REOPEN, commands.OUTCOME_ADD}:
             return []
         fundings = await self._office.queries.fundings(question.number)
-        lines = [
-            _starts(question.name(one.market), one.price, one.liquidity, is_late=True)
-            for one in fundings
-            if one.market == command.market and one.price and len(action.commands) == 1
-        ]
+        terms = [(one.price, one.liquidity) for one in fundings if one.market == command.market]
+        if action.funding:
+            terms.append((action.funding.number("price"), action.funding.number("liquidity")))
+        lines = [_starts("", price, liquidity, is_late=True) for price, liquidity in terms if price]
         if any(one.paused_by for one in fundings):
             lines.append(
                 "the maker stays out, so bettors may find empty books: let it quote once the "

@@ -15,11 +15,13 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.life.actions import Action, Command
 from quorumbook.cluster.services.markets.life.changes import require_trading_rival
 from quorumbook.cluster.services.markets.life.contradictions import CHECKED, require_consistent
+from quorumbook.cluster.services.markets.life.late_prices import keep_signed_price
 from quorumbook.cluster.services.markets.life.office import CATALOGUE_FAILURES, Office, RefusedError
 from quorumbook.cluster.services.markets.life.questions import Question, read_question
 from quorumbook.cluster.services.markets.life.reviews import Reviewer
 from quorumbook.cluster.services.markets.life.situations import pending_results
 from quorumbook.cluster.services.markets.life.waiting import Waiting, find_waiting, waiting
+from quorumbook.cluster.services.markets.maker.log_terms import require_budget
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
@@ -60,6 +62,11 @@ async def sign(office: Office, action: Action) -> Signed:
     await require_still_right(office, reviewer, action)
     if any(part.kind == commands.EVENT_CLARIFY for part in about):
         await _keep_note(office, reviewer, action, about.values())
+    if action.funding:
+        await require_budget(office.client, action.funding.number("liquidity"))
+        if not action.is_waiting and await office.needs_second_person():
+            (adding,) = action.commands
+            await keep_signed_price(office, about[adding], adding, action.funding)
     if action.precautions and not action.is_guarded and await office.needs_second_person():
         await take_precautions(office, action.precautions)
     votes, done, failures = set(), [], []
@@ -79,6 +86,8 @@ async def sign(office: Office, action: Action) -> Signed:
             await publish_start(office, part)
     if failures:
         raise RejectedStepError(failures, len(sent))
+    if action.funding and not votes:
+        await _fund_late_team(office, action.funding)
     open_actions = await waiting(office) if votes else []
     decided = [number for part in done if part in about for number in part.prices(about[part])]
     return Signed(
@@ -144,6 +153,15 @@ async def _send(office: Office, command: Command) -> tuple[Command, RejectedErro
     except RejectedError as error:
         return command, error
     return command, None
+
+
+async def _fund_late_team(office: Office, funding: Command) -> None:
+    _, error = await _send(office, funding)
+    if error:
+        raise DeploymentError(
+            f"the team is added, but the maker does not quote it ({error.explanation}): fund the "
+            "maker there"
+        )
 
 
 async def _keep_note(

@@ -9,9 +9,10 @@ from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.runtime.venue.roles import protection_of
 from quorumbook.cluster.services.markets.life.actions import Action, Command
+from quorumbook.cluster.services.markets.life.late_prices import late_funding, signed_price
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.people import people_of
-from quorumbook.cluster.services.markets.life.questions import family_name
+from quorumbook.cluster.services.markets.life.questions import family_name, read_question
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.event_results import listed_markets
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
@@ -95,9 +96,13 @@ async def waiting(office: Office) -> list[Waiting]:
     for group in groups:
         voters = [vote.key for vote in group.votes]
         has_staff_vote = any(key in people.staff for key in voters)
+        funding = await _funding(office, *next(iter(group.events.items())))
+        action = Action(
+            tuple(group.events), has_staff_vote=has_staff_vote, is_waiting=True, funding=funding
+        )
         found.append(
             Waiting(
-                Action(tuple(group.events), has_staff_vote=has_staff_vote, is_waiting=True),
+                action,
                 min(event.number for event in group.events.values()),
                 group.purpose,
                 tuple(map(people.name, voters)),
@@ -143,6 +148,13 @@ async def _with_id(office: Office, action_id: str) -> Waiting:
         if found.action.id == action_id.strip().lower():
             return found
     raise RefusedError(f"no action {action_id} waits: it was executed, or its votes have ended")
+
+
+async def _funding(office: Office, command: Command, event: EventRecord) -> Command | None:
+    if command.kind != commands.OUTCOME_ADD:
+        return None
+    question = await read_question(office, event.number)
+    return await late_funding(office, question, command, signed_price(question, command))
 
 
 def _purpose(command: Command, event: EventRecord) -> str:

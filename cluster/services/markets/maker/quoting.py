@@ -302,9 +302,10 @@ class Quoter:
         pool = noted or Pool.first(bases, sum(terms[key].liquidity for key in teams))
         if not sold.keys() & pool.starts.keys():
             return _Prices(markets, {}, {})
-        if late := sorted(sold.keys() & terms.keys() - pool.starts.keys()):
-            has_opened = any(markets[key].state != MarketState.CREATED for key in late)
-            if has_opened and any(sold.values()) and not any(map(memory.knows, markets.values())):
+        # One person can fund a spare place, but it takes two to name it.
+        named = {number for number in sold if markets[number].name}
+        if late := sorted(named & terms.keys() - pool.starts.keys()):
+            if any(sold.values()) and not any(map(memory.knows, markets.values())):
                 return _Prices(markets, {}, {}, is_unknown=True)
             if not is_quiet:  # An order of the old curve could fill while the new one is laid.
                 return _Prices(markets, {}, {})

@@ -238,7 +238,7 @@ export const STEPS = {
           question.markets.some((market) => market.liquidity)
             ? html`<label>Starting price<input name="price" inputmode="decimal" autocomplete="off" /></label>
                 <small
-                  >Such as 0.20 or 20%. Without one, it starts as an average team. Your signature sets it for
+                  >Such as 0.20 or 20%. Without one, it starts as an average team. The last signature sets it for
                   good.</small
                 >`
             : ''

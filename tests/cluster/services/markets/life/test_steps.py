@@ -16,7 +16,7 @@ from quorumbook.cluster.services.markets.life.needs import NeedKind, needs
 from quorumbook.cluster.services.markets.life.office import RefusedError
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.signing import RejectedStepError, sign
-from quorumbook.cluster.services.markets.life.waiting import waiting
+from quorumbook.cluster.services.markets.life.waiting import end_signature, waiting
 from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import MarketState
@@ -27,6 +27,7 @@ from tests.cluster.services.markets.life.world import (
     LOTS,
     ONE,
     SECOND,
+    STAFF,
     START,
     Setup,
     opened,
@@ -391,3 +392,43 @@ def test_pasted_spaces_become_ordinary_ones(space):
 def test_invisible_character_is_named():
     with pytest.raises(RefusedError, match=r"U\+202E RIGHT-TO-LEFT OVERRIDE"):
         plain_text("Owls \u202e1:0", "the reason")
+
+
+async def fund_cup(world):
+    admin = (await world.client("olga")).admin
+    await admin.set_staff_limits(collateral=10**12, maker_budget=10**12)
+    await take(world, "sam", changes.plan_funding, 10**8)
+
+
+async def late_prices(world):
+    fundings = await (await world.client("olga")).queries.fundings(EVENT)
+    return [one.price for one in fundings if one.market in world.numbers[-2:]]
+
+
+@in_world("cup", rules=(10,), of_staff=True)
+async def test_wrong_price_of_a_late_team_is_gone_with_its_signature(world):
+    await fund_cup(world)
+    await take(world, "sam", changes.plan_late_team, "Herons", 9_000)
+    sam = await world.office("sam")
+    await end_signature(sam, (await waiting(sam))[0].action.id, is_own=True)
+
+    shown = await take(world, "sam", changes.plan_late_team, "Herons")
+
+    assert not any("0.90" in line for line in shown)
+    assert await late_prices(world) == []
+
+
+@in_world("cup", of_staff=True)
+async def test_last_signature_funds_a_late_team_at_the_price_that_it_has_read(world):
+    await fund_cup(world)
+    for price in (9_000, 900):
+        await take(world, "sam", changes.plan_late_team, "Herons", price)
+    assert await late_prices(world) == []
+    second = await world.office(STAFF[1])
+    (found,) = await waiting(second)
+    assert any("at 0.09" in line for line in (await review(second, found.action)).effects)
+    assert (await changes.plan_late_team(second, EVENT, "Herons")).funding == found.action.funding
+
+    await sign(second, found.action)
+
+    assert await late_prices(world) == [900]

@@ -69,6 +69,7 @@ class Cup:
         self.limit += LIQUIDITY
         await self.rest()
         await self.operator.admin.add_outcome(market, f"Late {market}")
+        await self.rest()
 
     async def eliminate(self, market):
         await self.operator.admin.propose_markets(1, [market], 0, bytes(32))
@@ -121,6 +122,18 @@ def test_spare_places_leave_the_books_as_deep_as_the_preview_says() -> None:
     assert asks == asyncio.run(asks_with(0))[0]
     assert promised == (3_333, sum(price * lots for price, lots in asks.items()))
     assert promised[1] > 20 * USDC
+
+
+def test_funded_place_without_a_team_moves_no_price() -> None:
+    async def play():
+        async with running_cup() as cup:
+            await cup.rest()
+            before = await book(cup.exchange, 1)
+            await cup.operator.admin.fund_maker(LATE, 9_000, LIQUIDITY)
+            await cup.rest()
+            assert await book(cup.exchange, 1) == before
+
+    asyncio.run(play())
 
 
 def test_late_team_starts_at_its_price_also_after_trades_and_a_restart(tmp_path: Path) -> None:
