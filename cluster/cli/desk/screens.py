@@ -267,6 +267,7 @@ def _waiting_json(found: Waiting) -> Json:
         "purpose": found.purpose,
         "people": found.people,
         "is_own": found.is_own,
+        "can_refuse": found.can_refuse,
     }
 
 

@@ -28,6 +28,13 @@ _PURPOSES: Final = {
     commands.EVENT_TIMES: "a new time",
     commands.OUTCOME_ADD: "a late team",
 }
+_REFUSABLE: Final = frozenset(
+    {
+        *(commands.EVENT_PROPOSE, commands.MARKETS_PROPOSE, commands.PROPOSE, commands.DECIDE),
+        *(commands.RESULTS_WITHDRAW, commands.EVENT_CLARIFY),
+    }
+)
+"""The engine lets people refuse only results and notes."""
 _ONE_ACTION_NS: Final = 10 * NANOSECONDS_PER_SECOND
 """Under rules 9, an action may be several votes, which follow each other within this time."""
 
@@ -45,6 +52,8 @@ class Waiting(NamedTuple):
     """Whether this person is among them, and so cannot confirm it."""
     missing: int
     expiry_ns: int
+    can_refuse: bool
+    """Whether this person may end the signatures of others."""
 
 
 @dataclass(slots=True)
@@ -100,6 +109,8 @@ async def waiting(office: Office) -> list[Waiting]:
         action = Action(
             tuple(group.events), has_staff_vote=has_staff_vote, is_waiting=True, funding=funding
         )
+        may_end = not office.is_staff or all(key in people.staff for key in voters)
+        is_refusable = has_steps and any(part.kind in _REFUSABLE for part in action.parts)
         found.append(
             Waiting(
                 action,
@@ -109,6 +120,7 @@ async def waiting(office: Office) -> list[Waiting]:
                 own in voters,
                 1 if has_staff_vote else max(1, quorum - len(voters)),
                 group.votes[0].expiry_ns,
+                may_end and is_refusable and own not in voters,
             )
         )
     return found

@@ -128,6 +128,9 @@ def add_late_team(team: Team, title: str) -> None:
     team.first.fill({"Team": "Herons", "Starting price": "20%"})
     on_phone(team.first, "late-team", "starts the late team at 0.20", "may lose 100.00 more")
     team.first.sign(WAITS)
+    team.second.go("To do")
+    expect(team.second.page.get_by_role("button", name="Read and confirm")).to_be_visible()
+    expect(team.second.page.get_by_role("button", name="Refuse")).to_have_count(0)
     confirm(team.second, title, "starts the late team at 0.20", "'Herons'")
     herons = team.markets(title)["Herons"].number
 

@@ -9,6 +9,7 @@ export interface Waiting {
   purpose: string;
   people: string[];
   is_own: boolean;
+  can_refuse: boolean;
 }
 
 export interface Need {

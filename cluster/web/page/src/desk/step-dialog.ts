@@ -219,5 +219,6 @@ export function waitingButtons(waiting: Waiting): TemplateResult {
   const end = html`<button @click=${opening({ ending: waiting })}>${endName(waiting)}</button>`;
   return waiting.is_own
     ? html`<span class="soft">You have signed</span> ${end}`
-    : html`<button class="main" @click=${opening({ waiting })}>Read and confirm</button> ${end}`;
+    : html`<button class="main" @click=${opening({ waiting })}>Read and confirm</button>
+        ${waiting.can_refuse ? end : ''}`;
 }

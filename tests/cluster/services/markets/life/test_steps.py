@@ -6,10 +6,12 @@ keep the promise there.
 
 import asyncio
 import inspect
+from contextlib import suppress
 from functools import partial, wraps
 
 import pytest
 
+from quorumbook.client import RejectedError
 from quorumbook.cluster.services.markets.life import changes, results
 from quorumbook.cluster.services.markets.life.actions import Action, about_market, plain_text
 from quorumbook.cluster.services.markets.life.needs import NeedKind, needs
@@ -432,3 +434,21 @@ async def test_last_signature_funds_a_late_team_at_the_price_that_it_has_read(wo
     await sign(second, found.action)
 
     assert await late_prices(world) == [900]
+
+
+@in_world("cup", rules=(10,), of_staff=True, protected=True)
+async def test_refusal_is_offered_exactly_where_the_engine_allows_it(world):
+    await take(world, "sam", changes.plan_late_team, "Herons")
+    await take(world, "sam", changes.plan_close)
+    await take(world, "sam", changes.plan_note, "Penalties count.")
+    await take(world, "olga", changes.plan_note, "Extra time counts.")
+    sue = await world.office("sue")
+    offered = {found.action.id: found.can_refuse for found in await waiting(sue)}
+    assert sorted(offered.values()) == [False, False, False, True]
+
+    for action_id in offered:
+        with suppress(RejectedError):
+            await end_signature(sue, action_id, is_own=False)
+
+    left = {found.action.id for found in await waiting(sue)}
+    assert left == {action_id for action_id in offered if not offered[action_id]}
