@@ -32,7 +32,7 @@ async def missing_cash(queries: Queries, more: int = 0) -> int:
     as the maker's, up to what that event needs.
     """
     fundings, limits = await together(queries.fundings(), queries.staff_limits())
-    liquidity = {one.market: one.liquidity for one in fundings if one.price}
+    liquidity = {one.market: one.liquidity for one in fundings if one.price and not one.paused_by}
     if more + EXCLUSIVE_FACTOR * sum(liquidity.values()) <= limits.maker_cash:
         return 0
     found = await each(queries.market, liquidity)

@@ -285,6 +285,16 @@ def test_missing_cash_is_the_same_before_and_after_the_maker_spends_what_it_has(
     assert asyncio.run(play()) == ((1_200 - 166) * USDC,) * 2
 
 
+def test_no_cash_is_missing_where_the_maker_is_taken_out() -> None:
+    async def play():
+        async with running_cup(cash=USDC) as cup:
+            assert await missing_cash(cup.operator.queries) > 0
+            await cup.operator.admin.pause_maker(1)
+            assert await missing_cash(cup.operator.queries) == 0
+
+    asyncio.run(play())
+
+
 @pytest.mark.parametrize("wanted", [[None] * 3, [6_000, 5_000, None], [1, 9_999], [2_000] * 2])
 def test_first_teams_are_told_from_late_ones_by_their_prices(wanted) -> None:
     prices = dict(enumerate(starting_prices(wanted, is_exclusive=True), 1))
