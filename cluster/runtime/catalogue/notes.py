@@ -23,7 +23,8 @@ from quorumbook.cluster.runtime.catalogue.tables import (
 
 NOTE_PREFIX: Final = "note:"
 """Tells their keys from those of evidence."""
-_PRICE_PREFIX: Final = "price:"
+_PRICE_PREFIX: Final = f"{NOTE_PREFIX}price:"
+"""The web process would show any other key as evidence."""
 
 
 def keep_text(

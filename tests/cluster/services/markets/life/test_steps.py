@@ -437,14 +437,13 @@ async def test_last_signature_funds_a_late_team_at_the_price_that_it_has_read(wo
 
 
 @in_world("cup", rules=(10,), of_staff=True, protected=True)
-async def test_refusal_is_offered_exactly_where_the_engine_allows_it(world):
+async def test_refusal_is_offered_only_where_the_engine_allows_it(world):
     await take(world, "sam", changes.plan_late_team, "Herons")
     await take(world, "sam", changes.plan_close)
     await take(world, "sam", changes.plan_note, "Penalties count.")
-    await take(world, "olga", changes.plan_note, "Extra time counts.")
     sue = await world.office("sue")
     offered = {found.action.id: found.can_refuse for found in await waiting(sue)}
-    assert sorted(offered.values()) == [False, False, False, True]
+    assert sorted(offered.values()) == [False, False, True]
 
     for action_id in offered:
         with suppress(RejectedError):
@@ -452,3 +451,7 @@ async def test_refusal_is_offered_exactly_where_the_engine_allows_it(world):
 
     left = {found.action.id for found in await waiting(sue)}
     assert left == {action_id for action_id in offered if not offered[action_id]}
+    await take(world, "olga", changes.plan_note, "Extra time counts.")
+    assert [found.can_refuse for found in await waiting(sue) if found.purpose == "a note"] == [
+        False
+    ]

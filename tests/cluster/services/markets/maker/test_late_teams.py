@@ -289,7 +289,7 @@ def test_no_cash_is_missing_where_the_maker_is_taken_out() -> None:
     async def play():
         async with running_cup(cash=USDC) as cup:
             assert await missing_cash(cup.operator.queries) > 0
-            await cup.operator.admin.pause_maker(1)
+            await cup.operator.admin.pause_maker(1, paused=True)
             assert await missing_cash(cup.operator.queries) == 0
 
     asyncio.run(play())
