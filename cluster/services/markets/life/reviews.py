@@ -398,12 +398,12 @@ def _answer(question: Question, command: Command, prices: Mapping[int, int]) -> 
     named = {
         number: price for number, price in prices.items() if price or is_partial or len(prices) == 1
     }
-    lines = [
-        f"answer: {outcome_text(named[number])} for {question.name(number)}" for number in named
-    ]
+    if question.event.exclusive and [*named.values()] == [PRICE_SCALE]:
+        return [f"the winner is {question.name(min(named))}", "all others lose"]
+    lines = [f"the result is {outcome_text(named[key])} for {question.name(key)}" for key in named]
     if losers := len(prices) - len(named):
         others = f"{losers} other" if named else f"all {losers}"
-        lines.append(f"answer: NO for {others} market{'s' * (losers > 1)}")
+        lines.append(f"the result is NO for {others} market{'s' * (losers > 1)}")
     return lines
 
 

@@ -91,8 +91,8 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
 
     assert qb("votes", "list")["votes"][0]["about"] == [
         "question: 'Who wins the cup?' (event 2)",
-        "answer: YES for 'Eagles' (market 5)",
-        "answer: NO for 1 other market",
+        "the winner is 'Eagles' (market 5)",
+        "all others lose",
         "it replaces YES for 'Lions' (market 4)",
         "it decides the dispute about 'Lions' (market 4)",
         "it is paid 1h after the last signature, unless it is disputed",
@@ -108,7 +108,7 @@ def test_joining_operator_sees_the_words_of_the_log_and_each_forgery(qb: Termina
         transaction.execute(statement.format(texts), (forged, 5))
     asked = " ".join(qb(*SECOND, "votes", "join", vote, code=1).split())
 
-    assert "answer: YES for 'Eagles' (market 5)" in asked
+    assert "the winner is 'Eagles' (market 5)" in asked
     assert "NOT CONFIRMED BY THE LOG: the catalogue calls market 5 'Lions', not 'Eagles'" in asked
     assert "evidence, NOT CONFIRMED BY THE LOG" in asked
     assert "rules of market 5, NOT CONFIRMED BY THE LOG: 'The Lions win.'" in asked
@@ -181,7 +181,10 @@ def test_joining_operator_sees_which_team_wins_a_match(qb: Terminal) -> None:
 
     assert honest == [
         f"question: 'Owls v Foxes' (event {event})",
-        f"answer: YES for 'Owls v Foxes' (market {market}), where YES is 'Owls' and NO is 'Foxes'",
+        (
+            f"the result is YES for 'Owls v Foxes' (market {market}), "
+            "where YES is 'Owls' and NO is 'Foxes'"
+        ),
         "it is paid 2h after the last signature, unless it is disputed",
         "evidence, with the hash in the vote: 'Seen.'",
     ]

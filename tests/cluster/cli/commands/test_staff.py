@@ -141,7 +141,7 @@ def test_second_person_sees_what_a_thief_has_changed_in_the_catalogue(team: Team
         database.executemany(change, [("Bears", owls), ("Owls", bears)])
     team.first("result", event, "Owls", *EVIDENCE, code=3)
     (waiting,) = team.needs(event)
-    assert f"answer: YES for 'Owls' (market {owls})" in waiting["review"]["effects"]
+    assert f"the winner is 'Owls' (market {owls})" in waiting["review"]["effects"]
     assert sum("NOT CONFIRMED" in line for line in waiting["review"]["differences"]) == 3
     team.operators("confirm", waiting["id"], "--yes")
     assert team.state(owls) == "halted"

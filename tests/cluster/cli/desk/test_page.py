@@ -338,7 +338,7 @@ def test_one_signature_of_each_person_settles_a_match_and_its_lines(team: Team) 
     team.first.dialog.get_by_label("Red card").select_option("No")
     team.first.fill(EVIDENCE, "City")
     team.first.sign(WAITS)
-    confirm(team.second, "Derby", "YES for 'City'", "YES for 'Over 2.5'", "NO for 'Red card'")
+    confirm(team.second, "Derby", "winner is 'City'", "YES for 'Over 2.5'", "NO for 'Red card'")
 
     _await_results(team, "Derby/lines", ["Over 2.5", "Red card"])
     assert [market.price for market in team.markets("Derby/lines").values()] == [10_000, 0]
@@ -372,7 +372,7 @@ def test_thief_on_the_web_server_changes_neither_what_people_read_nor_what_they_
     second.press("Read it again")
 
     look(second, "differences", "Blues" + MARKUP, "Loses." + MARKUP, "a text with another hash")
-    expect(second.dialog.locator(".effects")).to_contain_text(f"YES for 'Reds' (market {reds})")
+    expect(second.dialog.locator(".effects")).to_contain_text(f"winner is 'Reds' (market {reds})")
     expect(second.dialog.get_by_role("button", name="Sign")).to_be_disabled()
     expect(second.page.locator("img, dialog blockquote, dialog a")).to_have_count(0)
     second.dialog.get_by_label("I know why").check()

@@ -317,7 +317,7 @@ def test_final_step_asks_in_a_terminal(
     done = subprocess.run(program, stdin=device, capture_output=True, text=True, check=False)
     os.close(keyboard)
     os.close(device)
-    assert all(part in done.stderr for part in ("YES for 'Bob'", "PAYS AT ONCE", "[y/N]")), done
+    assert all(part in done.stderr for part in ("winner is 'Bob'", "PAYS AT ONCE", "[y/N]")), done
     wait_until(lambda: states(terminal, name) == [state] * 3)
 
 
