@@ -296,7 +296,7 @@ def test_no_cash_is_missing_where_the_maker_is_taken_out() -> None:
 
 
 @pytest.mark.parametrize("wanted", [[None] * 3, [6_000, 5_000, None], [1, 9_999], [2_000] * 2])
-def test_first_teams_are_told_from_late_ones_by_their_prices(wanted) -> None:
+def test_prices_separate_first_teams_from_late_ones(wanted) -> None:
     prices = dict(enumerate(starting_prices(wanted, is_exclusive=True), 1))
 
     assert first_teams(prices) == first_teams(prices | {9: 100}) == [*prices]
