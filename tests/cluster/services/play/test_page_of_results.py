@@ -173,7 +173,7 @@ def test_second_tap_does_nothing_in_the_dialog_that_the_first_has_opened(
     look_in_two_languages(page, "moderators")
 
 
-def test_invited_member_is_told_so_and_keeps_the_names_of_their_bets_when_banned(
+def test_invited_member_learns_so_and_keeps_the_names_of_their_bets_when_banned(
     exchange: PlayExchange, new_phone: NewPhone
 ) -> None:
     admit(exchange, everybody=False)

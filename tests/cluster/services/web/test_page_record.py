@@ -36,7 +36,7 @@ def await_record(page: Page, kind: str, count: int) -> None:
     wait_until(lambda: sum(row["kind"] == kind for row in rows()) == count)
 
 
-def test_fills_and_the_end_of_an_order_are_told_once_and_stay_in_the_history(
+def test_fills_and_the_end_of_an_order_are_announced_once_and_stay_in_the_history(
     phone: Visitor,
 ) -> None:
     page, venue = phone.page, phone.venue
