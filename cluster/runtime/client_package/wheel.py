@@ -6,7 +6,7 @@ It has the same bytes in every web process of one release, so users can pin its 
 from base64 import urlsafe_b64encode
 from collections import defaultdict
 from hashlib import sha256
-from importlib.metadata import Distribution, distribution
+from importlib.metadata import Distribution, distribution, distributions
 from io import BytesIO
 from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
@@ -27,7 +27,9 @@ def make_wheel(version: str) -> bytes:
     """Return the wheel. This reads all of the client's sources, which takes about a second."""
     project, folder = distribution("quorumbook"), f"quorumbook_client-{version}.dist-info"
     files = dict(sorted(sources.package_files().items()))
-    files["quorumbook/LICENSE"] = (project.read_text("licenses/LICENSE") or "").encode()
+    # A checkout also has the metadata that its build has left, which lacks the licence.
+    licences = (one.read_text("licenses/LICENSE") for one in distributions(name="quorumbook"))
+    files["quorumbook/LICENSE"] = next(filter(None, licences)).encode()
     files |= {f"{folder}/METADATA": _metadata(project, version), f"{folder}/WHEEL": _WHEEL}
     record = [f"{name},sha256={_digest(content)},{len(content)}" for name, content in files.items()]
     files[f"{folder}/RECORD"] = "\n".join([*record, f"{folder}/RECORD,,", ""]).encode()

@@ -225,7 +225,7 @@ async def _send(account: int, one: Order, orders: OrderEntry) -> Reply:
         terms = (account, one.market, name, one.price, one.intent, one.time_in_force, one.lots)
         try:
             reply = sender.submit(lambda frames: frames.place(*terms))
-        except ValueError, OverflowError:
+        except ValueError, OverflowError, TypeError:
             pass  # A number does not fit. The client's check names it.
         else:
             try:
@@ -241,7 +241,7 @@ def submit(entry: OrderEntry, write: Write) -> asyncio.Future[Reply]:
     """Send a command without the client's checks, and return its future reply. Raises Problem."""
     try:
         return entry.sender.submit(write)
-    except (ValueError, OverflowError) as error:
+    except (ValueError, OverflowError, TypeError) as error:  # Compiled code raises the last.
         raise invalid("", "a number in this request is too large") from error
 
 

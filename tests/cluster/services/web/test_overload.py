@@ -63,8 +63,8 @@ async def test_refused_visitor_gets_a_page_that_loads_again_and_a_trader_the_rea
         settings=SimpleNamespace(url="http://127.0.0.1", site=SiteSettings(), demo_port=0),
     )
     pages = Pages(PAGES, services)
-    visitor = await pages._answer("", {b"cookie": b"made up"}, "")
-    trader = await pages._answer("", {b"cookie": b"valid"}, "")
+    visitor = await pages._answer("", "", {b"cookie": b"made up"}, "")
+    trader = await pages._answer("", "", {b"cookie": b"valid"}, "")
 
     assert (visitor.status_code, trader.status_code) == (503, 200)
     assert int(visitor.headers["refresh"]) == int(visitor.headers["retry-after"]) >= 2
