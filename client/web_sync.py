@@ -13,7 +13,7 @@ from quorumbook.client.web.web_client import WebClient
 def _blocking[**Arguments, Result](
     method: Callable[Concatenate[WebClient, Arguments], Coroutine[Any, Any, Result]],
 ) -> Callable[Concatenate[SyncWebClient, Arguments], Result]:
-    @wraps(method)
+    @wraps(method, updated=())  # Or it would take over the mark of a coroutine function.
     def done(self: SyncWebClient, /, *values: Arguments.args, **named: Arguments.kwargs) -> Result:
         return self.run(method(self.client, *values, **named))
 
