@@ -82,7 +82,7 @@ def join_and_bet(team: Team) -> Stranger:
     wait_until(stranger.is_served, WAIT_SECONDS)
     link = re.findall(r"https://\S+", team.type(SERVER, INVITE))[0]
     page = stranger("GET", link.removeprefix(URL)).content.decode()
-    assert 'content="Acme Forecasts (play money)"' in page
+    assert 'content="You are invited to Acme Forecasts (play money)"' in page
     (picture,) = re.findall(rf'og:image" content="{URL}(\S+)"', page)
     assert stranger("GET", picture).headers["content-type"].startswith("image/")
     stranger.log_in(Wallet(os.urandom(32)))
