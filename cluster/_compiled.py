@@ -6,12 +6,18 @@ Only the program `quorumbook` loads it, in the same way as a node loads its cons
 from pathlib import Path
 
 FILES = (
-    *("services/web/fairness/command_queue.py", "services/web/fairness/metering.py"),
-    *("services/web/fairness/order_queue.py", "services/web/fairness/processor.py"),
-    *("services/web/fairness/shares.py", "services/web/fairness/token_bucket.py"),
-    *("services/web/fairness/unsent_orders.py", "services/web/fairness/waits.py"),
-    *("services/web/retries/answers.py", "services/web/retries/recent_orders.py"),
-    *("services/web/http/headers.py", "services/web/serving/request_input.py"),
+    "services/web/transport/fairness/command_queue.py",
+    "services/web/transport/fairness/metering.py",
+    "services/web/transport/fairness/order_queue.py",
+    "services/web/transport/fairness/processor.py",
+    "services/web/transport/fairness/shares.py",
+    "services/web/transport/fairness/token_bucket.py",
+    "services/web/transport/fairness/unsent_orders.py",
+    "services/web/transport/fairness/waits.py",
+    "services/web/users/retries/answers.py",
+    "services/web/users/retries/recent_orders.py",
+    "services/web/transport/http/headers.py",
+    "services/web/api/serving/request_input.py",
 )
 """The Makefile reads these names. Compiling the routes as well would gain no more."""
 COMPILED = tuple(f"quorumbook.cluster.{one.removesuffix('.py').replace('/', '.')}" for one in FILES)

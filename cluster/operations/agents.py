@@ -11,7 +11,7 @@ from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.services.settlement.procedures.wallet_registration import approve
-from quorumbook.cluster.services.web.administration import (
+from quorumbook.cluster.services.web.api.administration import (
     create_key,
     key_label,
     list_keys,
@@ -19,11 +19,11 @@ from quorumbook.cluster.services.web.administration import (
     requires_signatures,
     revoke_named,
 )
-from quorumbook.cluster.services.web.installation import existing_server_key
-from quorumbook.cluster.services.web.login.refusals import RefusedAttempt
-from quorumbook.cluster.services.web.processes import find_web
-from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.cluster.services.web.venue.account_worth import worth_of
+from quorumbook.cluster.services.web.api.serving.operations import Access
+from quorumbook.cluster.services.web.exchange.venue.account_worth import worth_of
+from quorumbook.cluster.services.web.settings.processes import find_web
+from quorumbook.cluster.services.web.users.installation import existing_server_key
+from quorumbook.cluster.services.web.users.login.refusals import RefusedAttempt
 from quorumbook.node.domain.commands import MAX_SLOT
 
 

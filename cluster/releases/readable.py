@@ -46,7 +46,7 @@ def require_readable(data: Path) -> None:
     for file in data.glob("settler-*/settler.toml"):
         load_settler(file)
     for file in data.glob("web-*/web.toml"):
-        from quorumbook.cluster.services.web.settings import load_settings
+        from quorumbook.cluster.services.web.settings.web_settings import load_settings
 
         load_settings(file)
     statuses = poll_status(deployment).values()

@@ -27,10 +27,10 @@ from quorumbook.cluster.services.history.partitions import Month
 from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.cluster.services.markets.maker.report import read_report
-from quorumbook.cluster.services.web.adapters.polymarket import data_activity, history_routes
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.routes import past_operations
+from quorumbook.cluster.services.web.api.adapters.polymarket import data_activity, history_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import Token
+from quorumbook.cluster.services.web.api.routes import past_operations
+from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from tests.support.history.exchange import ME, Exchange

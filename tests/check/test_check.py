@@ -38,7 +38,7 @@ def test_change_to_code_that_guards_money_gets_all_of_ci(file: str) -> None:
 
 
 def test_route_gets_the_static_checks_the_quick_tests_and_its_mirror() -> None:
-    route = "cluster/services/web/routes/orders.py"
+    route = "cluster/services/web/api/routes/orders.py"
 
     assert plan(route)[0] == "make -j2 lint types imports docs"
     assert "tests.released names" in plan(route)[1]

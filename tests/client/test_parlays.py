@@ -12,7 +12,7 @@ import pytest
 from quorumbook.client import ArgumentError, Client, QueryRefusedError
 from quorumbook.client.errors import LegRejectedError
 from quorumbook.client.parlay_legs import ParlayLeg, parlay_price
-from quorumbook.cluster.services.web.venue.account_worth import worth_of
+from quorumbook.cluster.services.web.exchange.venue.account_worth import worth_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import MARKET_CLOSE, MARKET_OPEN, MARKET_RESOLVE
 from quorumbook.node.domain.limits import Limit

@@ -18,7 +18,7 @@ from quorumbook.client import (
 from quorumbook.client.errors import LoginRefusedError
 from quorumbook.client.streams.reader import QUERIES_AT_ONCE, Reader
 from quorumbook.client.transport.connection import Address
-from quorumbook.cluster.services.web.http.problems import problem_of
+from quorumbook.cluster.services.web.transport.http.problems import problem_of
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.gateway_limits import GatewayLimits

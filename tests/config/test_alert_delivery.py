@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.cluster.runtime.local.status import fetch
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.cluster.operations.monitoring.test_dashboards import queries
 from tests.support.monitoring.alert_stack import Notice, alert_stack
 from tests.support.monitoring.exposition import Series, parse, program_series, unmatched

@@ -10,7 +10,7 @@ from quorumbook.cluster.operations.machines.server_settings import (
     CONNECTIONS_OF_A_WEB_PROCESS,
     connections_for,
 )
-from quorumbook.cluster.services.web.venue.history_threads import THREADS
+from quorumbook.cluster.services.web.exchange.venue.history_threads import THREADS
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.paths import ROOT
 

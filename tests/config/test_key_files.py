@@ -11,7 +11,7 @@ from quorumbook.cluster.runtime.local import deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.settlement.signers import key_signers
 from quorumbook.cluster.services.settlement.signers.signers import SignerError
-from quorumbook.cluster.services.web.login.server_key import read_server_key
+from quorumbook.cluster.services.web.users.login.server_key import read_server_key
 
 KEY = bytes(range(200, 232))
 READERS: dict[str, Callable[[Path], bytes]] = {

@@ -20,7 +20,7 @@ from quorumbook.cluster.runtime.local.deployment import ensure_key
 from quorumbook.cluster.runtime.local.processes import stop_nodes
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.services.settlement.signers.key_signers import make_key
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.support.free_ports import free_ports
 from tests.support.history.exchange import Exchange
 from tests.support.history.nats_server import nats_server

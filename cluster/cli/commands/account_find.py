@@ -18,7 +18,7 @@ from quorumbook.cluster.cli.commands.settlement.vault_options import rpc_option
 from quorumbook.cluster.cli.commands.venue_access import read
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.services.web.support.search import Match, Search
+    from quorumbook.cluster.services.web.users.support.search import Match, Search
 
 
 @click.command("find", short_help="find a user by name, wallet, order or transaction")
@@ -36,8 +36,8 @@ def find(text: str, *, rpc: str | None, data: Path) -> Result:
 
     Example: quorumbook account find alice
     """
-    from quorumbook.cluster.services.web.support.search import find_users
-    from quorumbook.cluster.services.web.venue.chain import ChainError
+    from quorumbook.cluster.services.web.exchange.venue.chain import ChainError
+    from quorumbook.cluster.services.web.users.support.search import find_users
 
     chain = chain_of(data, rpc)
     with current_history(data) as transaction, failures_explained(ChainError):

@@ -24,8 +24,8 @@ from quorumbook.config.chain_providers import are_providers
 from quorumbook.node.domain.terms import AccountMode
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.services.web.support.funds import Funds, Transfer
-    from quorumbook.cluster.services.web.venue.chain import Chain
+    from quorumbook.cluster.services.web.exchange.venue.chain import Chain
+    from quorumbook.cluster.services.web.users.support.funds import Funds, Transfer
 
 COLUMNS: Final = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 _Text = list[str | Table]
@@ -75,8 +75,8 @@ def _check_rpc(rpc: str | None) -> None:
 
 def chain_of(data: Path, rpc: str | None) -> Chain | None:
     """Return the chain that --rpc names, or that the folder has on record."""
-    from quorumbook.cluster.services.web.settings import ChainSettings
-    from quorumbook.cluster.services.web.venue.chain import Chain
+    from quorumbook.cluster.services.web.exchange.venue.chain import Chain
+    from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
 
     _check_rpc(rpc)
     bound = bound_vault(data)
@@ -86,7 +86,7 @@ def chain_of(data: Path, rpc: str | None) -> Chain | None:
 
 
 def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> Funds:
-    from quorumbook.cluster.services.web.support.funds import find_funds
+    from quorumbook.cluster.services.web.users.support.funds import find_funds
 
     chain = chain_of(data, rpc)
     return clients.read(data, lambda client: find_funds(client, chain, account, address))

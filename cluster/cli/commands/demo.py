@@ -57,7 +57,7 @@ from quorumbook.cluster.runtime.local.side_processes import sharing_imports, sto
 from quorumbook.cluster.runtime.output.console import FAILED, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.roles import protect_cluster
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from quorumbook.node._pure import build_form
 
 _LOOK_EVERY_SECONDS = 0.25

@@ -31,7 +31,7 @@ from quorumbook.cluster.runtime.service.finding import Finding
 from quorumbook.cluster.runtime.service.probe import NO_ANSWER, STOPPED
 from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from quorumbook.config import ConfigError, load_profile
 
 

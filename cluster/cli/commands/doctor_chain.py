@@ -13,7 +13,7 @@ from quorumbook.cluster.services.markets.programs import remembered_file
 from quorumbook.cluster.services.markets.resolvers.sources import CHAINS_VARIABLE, chain_urls
 from quorumbook.cluster.services.markets.source import is_test_money
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.config.chain_providers import AGREE_VARIABLE, provider_urls
 from quorumbook.config.text_files import parse_toml, read_text

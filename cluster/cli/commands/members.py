@@ -25,7 +25,7 @@ from quorumbook.cluster.runtime.local.signals import end_on_sigterm
 from quorumbook.cluster.runtime.output.console import print_json, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
-from quorumbook.cluster.services.web.settings_file import write_node_addresses
+from quorumbook.cluster.services.web.settings.settings_file import write_node_addresses
 from quorumbook.config import Endpoint
 from quorumbook.node.membership.requests import Change
 

@@ -34,7 +34,7 @@ from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.joiners import without_joiners
-from quorumbook.cluster.services.web.members.changes import start_season
+from quorumbook.cluster.services.web.users.members.changes import start_season
 
 _YEAR_SECONDS: Final = 366 * 86_400
 

@@ -32,12 +32,12 @@ from quorumbook.cluster.runtime.catalogue.moderation_tables import (
 from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
 from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.installation import find_installation, find_settings
-from quorumbook.cluster.services.web.members import changes, links, listing
-from quorumbook.cluster.services.web.members.dismissal import unsettled_in
-from quorumbook.cluster.services.web.members.partners import find_partners
-from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.settings.web_settings import origin_of
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.installation import find_installation, find_settings
+from quorumbook.cluster.services.web.users.members import changes, links, listing
+from quorumbook.cluster.services.web.users.members.dismissal import unsettled_in
+from quorumbook.cluster.services.web.users.members.partners import find_partners
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 AMOUNT: Final = Amount("amount", MICRO_USDC_PER_USDC, changes.GIFT_MAX)

@@ -17,8 +17,8 @@ from quorumbook.cluster.operations.deploy.play import currency_of
 from quorumbook.cluster.runtime.catalogue import moderation_tables
 from quorumbook.cluster.runtime.catalogue.webhook import read_webhook, set_webhook
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.services.web.installation import find_installation, find_settings
-from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.settings.web_settings import origin_of
+from quorumbook.cluster.services.web.users.installation import find_installation, find_settings
 
 
 @click.command("webhook", short_help="post questions and results to Discord or Slack")

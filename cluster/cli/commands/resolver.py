@@ -57,7 +57,7 @@ def run(
     from quorumbook.cluster.runtime.service.source import find_source
     from quorumbook.cluster.services.markets.accepted import read_file_in_use
     from quorumbook.cluster.services.markets.resolvers.running import run_resolver
-    from quorumbook.cluster.services.web.installation import catalogue_address, is_known
+    from quorumbook.cluster.services.web.users.installation import catalogue_address, is_known
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):

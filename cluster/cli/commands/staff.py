@@ -34,7 +34,7 @@ from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.cluster.services.markets.life.people import acts_of
-from quorumbook.cluster.services.web.installation import catalogue_address
+from quorumbook.cluster.services.web.users.installation import catalogue_address
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE, NAME_SIZE
 from quorumbook.node.domain.records import MOST_STAFF_ACTS
 from quorumbook.node.domain.terms import Scope

@@ -34,7 +34,7 @@ from quorumbook.cluster.runtime.local.status import NodeStatus, other_process_at
 from quorumbook.cluster.runtime.local.unreadable_nodes import warn_unreadable
 from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
 from quorumbook.cluster.services.markets.programs import RECORD
-from quorumbook.cluster.services.web.processes import find_web, health_of
+from quorumbook.cluster.services.web.settings.processes import find_web, health_of
 
 _DIGITS = 12
 

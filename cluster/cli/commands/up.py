@@ -56,7 +56,7 @@ from quorumbook.cluster.runtime.local.processes import (
 from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from quorumbook.config import profile_names
 from quorumbook.node.domain.entries import NEWEST_RULES
 

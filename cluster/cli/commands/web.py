@@ -66,7 +66,7 @@ def run(*, file: Path, as_json: bool, port: int | None = None) -> None:
     from quorumbook.cluster.runtime.service.log_rotation import reopen_on_signal
     from quorumbook.cluster.runtime.service.logs import log_to_output
     from quorumbook.cluster.services.web import server
-    from quorumbook.cluster.services.web.settings import load_settings
+    from quorumbook.cluster.services.web.settings.web_settings import load_settings
 
     log_to_output(as_json=as_json)
     with failures_explained(ClientError):
@@ -94,7 +94,7 @@ def login(*, url: str, data: Path, as_json: bool) -> None:
 
     Example: quorumbook web login
     """
-    from quorumbook.cluster.services.web.administration import operator_address, reader_address
+    from quorumbook.cluster.services.web.api.administration import operator_address, reader_address
 
     with failures_explained(ClientError, ValueError):
         address = reader_address(data, url) if url or chosen_file(data) else operator_address(data)
@@ -146,8 +146,8 @@ def key(
 
     Example: quorumbook web key alice
     """
-    from quorumbook.cluster.services.web.administration import create_key
-    from quorumbook.cluster.services.web.serving.operations import Access
+    from quorumbook.cluster.services.web.api.administration import create_key
+    from quorumbook.cluster.services.web.api.serving.operations import Access
 
     access = Access.READ if read_only else Access.TRADE
     with failures_explained(ClientError, ValueError):
@@ -173,9 +173,9 @@ def keys(account: str, *, data: Path, as_json: bool) -> None:
 
     Example: quorumbook web keys alice
     """
-    from quorumbook.cluster.services.web.administration import list_keys, list_logins
-    from quorumbook.cluster.services.web.login.tables import LOGIN_SECONDS
-    from quorumbook.cluster.services.web.serving.operations import Access
+    from quorumbook.cluster.services.web.api.administration import list_keys, list_logins
+    from quorumbook.cluster.services.web.api.serving.operations import Access
+    from quorumbook.cluster.services.web.users.login.tables import LOGIN_SECONDS
 
     with failures_explained(ClientError, ValueError):
         try:
@@ -241,7 +241,7 @@ def revoke(
 
     Example: quorumbook web revoke --account alice
     """
-    from quorumbook.cluster.services.web.administration import revoke_all, revoke_named
+    from quorumbook.cluster.services.web.api.administration import revoke_all, revoke_named
 
     if [bool(ids), account is not None, is_all].count(True) != 1:
         raise click.UsageError("give one of: the ids of keys or logins, --account, --all")
@@ -272,7 +272,7 @@ def terms(account: str | None, *, data: Path) -> Result:
 
     Example: quorumbook web terms alice
     """
-    from quorumbook.cluster.services.web.administration import acceptances_of
+    from quorumbook.cluster.services.web.api.administration import acceptances_of
 
     with failures_explained(ClientError, ValueError):
         wallet = None
@@ -297,7 +297,7 @@ def check_list(file: Path) -> Result:
 
     Example: quorumbook web check-list blocked.csv
     """
-    from quorumbook.cluster.services.web.admission.block_list import read_entries
+    from quorumbook.cluster.services.web.users.admission.block_list import read_entries
 
     found = read_entries(file)
     record = {
@@ -337,9 +337,9 @@ def describe(
 
     Example: quorumbook web describe event 1 --category Weather --source "National Weather Service"
     """
-    from quorumbook.cluster.services.web.administration import describe as write
-    from quorumbook.cluster.services.web.catalogue import CatalogueError, Kind
-    from quorumbook.cluster.services.web.installation import find_settings
+    from quorumbook.cluster.services.web.api.administration import describe as write
+    from quorumbook.cluster.services.web.exchange.catalogue import CatalogueError, Kind
+    from quorumbook.cluster.services.web.users.installation import find_settings
 
     if not is_number(subject) and find_settings(data) and not holds_cluster(data):
         raise click.UsageError(f"give the {kind}'s number, or the cluster's folder as --data")

@@ -22,9 +22,9 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.services.markets.file import read_form, read_upload
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.life.waiting import end_signature
-from quorumbook.cluster.services.web.http.headers import combine
-from quorumbook.cluster.services.web.http.json_input import JsonDecoder
-from quorumbook.cluster.services.web.http.page_headers import PAGE_HEADERS
+from quorumbook.cluster.services.web.transport.http.headers import combine
+from quorumbook.cluster.services.web.transport.http.json_input import JsonDecoder
+from quorumbook.cluster.services.web.transport.http.page_headers import PAGE_HEADERS
 
 _FOLDER: Final = Path(__file__).parents[2] / "web/page/dist/desk"
 _FILES: Final = {

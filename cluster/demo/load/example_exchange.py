@@ -154,7 +154,7 @@ def example_exchange(
 def strip_on_page(deployment: Deployment, server: DemoServer) -> Iterator[None]:
     """Tell the page where the demo answers. A later `up` in the same folder shows no strip."""
     from quorumbook.cluster.operations.deploy.web import prepare_web
-    from quorumbook.cluster.services.web.processes import FILE
+    from quorumbook.cluster.services.web.settings.processes import FILE
 
     file, strip = prepare_web(deployment).folder / FILE, {"demo_port": server.server_port}
     write_settings(file, {}, strip)
@@ -190,7 +190,7 @@ async def _await_first_match(client: Client) -> None:
 
 def _name_traders(root: Path) -> None:
     """Put the simulated traders on the leaderboard."""
-    from quorumbook.cluster.services.web.leader_names import write_name
+    from quorumbook.cluster.services.web.exchange.leader_names import write_name
 
     with closing(CatalogueAccess(history_address(root))) as database, database.writing() as writing:
         for number, owner in enumerate(_OWNERS, 1):
@@ -231,9 +231,9 @@ async def _repeat(job: _Job, root: Path, file: MarketsFile, accounts: list[int])
 
 def unlist_event(root: Path, event: int) -> None:
     """Take the event of the load test off the page's lists, so that they show only the examples."""
-    from quorumbook.cluster.services.web.administration import describe
-    from quorumbook.cluster.services.web.catalogue import Kind
-    from quorumbook.cluster.services.web.event_index import UNLISTED
+    from quorumbook.cluster.services.web.api.administration import describe
+    from quorumbook.cluster.services.web.exchange.catalogue import Kind
+    from quorumbook.cluster.services.web.exchange.event_index import UNLISTED
 
     describe(root, Kind.EVENT, event, {"category": UNLISTED}, None)
 

@@ -290,8 +290,9 @@ def _read_local(
 
 def read_site(path: Path) -> tuple[dict[str, Any], dict[str, bytes]]:
     """Return a site's file as [site], and its pictures. Raises ConfigError for a mistake."""
-    from quorumbook.cluster.services.web.site.appearance import Appearance  # Pillow loads slowly.
-    from quorumbook.cluster.services.web.site.settings import FILES, load_site
+    # Pillow loads slowly.
+    from quorumbook.cluster.services.web.settings.site.appearance import Appearance
+    from quorumbook.cluster.services.web.settings.site.settings import FILES, load_site
 
     Appearance(site := load_site(path))
     values = {name: value for name, value in structs.asdict(site).items() if value}

@@ -27,7 +27,7 @@ from quorumbook.cluster.operations.public_file.change_plans import Node
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.runtime.local.deployment import LOCAL_HOST, SETTLER_PORT
 from quorumbook.cluster.services.settlement.bound_vault import BoundVault
-from quorumbook.cluster.services.web.settings_file import node_addresses
+from quorumbook.cluster.services.web.settings.settings_file import node_addresses
 from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config import Endpoint, Member
 from quorumbook.config.chain_providers import provider_urls

@@ -40,13 +40,13 @@ from quorumbook.cluster.runtime.local.side_processes import (
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import grant_role
-from quorumbook.cluster.services.web.installation import find_settings
-from quorumbook.cluster.services.web.processes import FILE
-from quorumbook.cluster.services.web.settings import load_settings
-from quorumbook.cluster.services.web.settings_file import (
+from quorumbook.cluster.services.web.settings.processes import FILE
+from quorumbook.cluster.services.web.settings.settings_file import (
     write_node_addresses,
     write_web_file,
 )
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
+from quorumbook.cluster.services.web.users.installation import find_settings
 from quorumbook.node.domain.terms import Role
 
 _FOLDER: Final = "web-1"

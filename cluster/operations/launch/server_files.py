@@ -36,7 +36,7 @@ from quorumbook.cluster.runtime.local.settings_files import (
 )
 from quorumbook.cluster.runtime.service.backup_progress import FOLDER, PROGRESS_FILE, expect_backups
 from quorumbook.cluster.services.backups import backup_key
-from quorumbook.cluster.services.web.settings_file import write_web_file
+from quorumbook.cluster.services.web.settings.settings_file import write_web_file
 from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config.durable_files import write_whole
 

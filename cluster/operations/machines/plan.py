@@ -60,7 +60,7 @@ from quorumbook.cluster.operations.public_file.placement import (
 )
 from quorumbook.cluster.runtime.local.settings_files import Values, dotted
 from quorumbook.cluster.services.backups import backup_key
-from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.cluster.services.webhooks import settings as webhook_settings
 from quorumbook.config import Endpoint
 

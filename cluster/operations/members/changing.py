@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.local.processes import last_error_line, start_no
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.replica_keys import save_replica_keys
-from quorumbook.cluster.services.web.settings_file import write_node_addresses
+from quorumbook.cluster.services.web.settings.settings_file import write_node_addresses
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.member_frames import MAX_NUMBERS, MembersChange
 from quorumbook.node.membership.member_list import Wanted

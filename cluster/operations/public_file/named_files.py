@@ -11,8 +11,8 @@ from typing import Any, Final
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, Mistake
 from quorumbook.cluster.operations.public_file.web_tables import NAMED_FILES, READERS, TEXT_FILES
 from quorumbook.cluster.runtime.local.settings_files import dotted
-from quorumbook.cluster.services.web.admission.block_list import parse_entries
-from quorumbook.cluster.services.web.site.settings import site_of
+from quorumbook.cluster.services.web.settings.site.settings import site_of
+from quorumbook.cluster.services.web.users.admission.block_list import parse_entries
 from quorumbook.config import ConfigError
 from quorumbook.config.text_files import TextFileError, decode
 
@@ -72,7 +72,7 @@ def _of_text(name: str, path: str, content: bytes) -> str:
 
 
 def _of_site(name: str, path: str, content: bytes) -> str:
-    from quorumbook.cluster.services.web.site.appearance import (
+    from quorumbook.cluster.services.web.settings.site.appearance import (
         Appearance,  # It imports Pillow, which is slow.
     )
 

@@ -9,14 +9,14 @@ from typing import Any, Final
 import msgspec
 
 from quorumbook.cluster.operations.public_file import exchange_fields as fields
-from quorumbook.cluster.services.web.countries import read_place
-from quorumbook.cluster.services.web.settings import (
+from quorumbook.cluster.services.web.settings.countries import read_place
+from quorumbook.cluster.services.web.settings.site.settings import FILES, SiteSettings, site_of
+from quorumbook.cluster.services.web.settings.web_settings import (
     AccessSettings,
     ChainSettings,
     RateSettings,
     WebSettings,
 )
-from quorumbook.cluster.services.web.site.settings import FILES, SiteSettings, site_of
 from quorumbook.config import ConfigError
 
 TEXT_FILES: Final = ("access.terms", "access.block_list")

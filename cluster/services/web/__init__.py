@@ -3,6 +3,6 @@
 It is a client of the cluster with a broker's key: it trades for the accounts that are logged in,
 and can move nobody's money.
 
-Each folder imports only those after it: `adapters`, `stream`, `routes`, `trading`, `serving`,
-`retries`, `login` and `admission`, `venue`, `views`, `http`.
+Each folder imports only those after it: `api`, `users`, `exchange`, `views`, `transport`,
+`settings`.
 """

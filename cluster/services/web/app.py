@@ -18,17 +18,17 @@ from starlette.routing import Route
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.output.version import installed_version
-from quorumbook.cluster.services.web.adapters.forkast.routes import OPERATIONS as FORKAST_OPERATIONS
-from quorumbook.cluster.services.web.adapters.forkast.routes import forkast_routes
-from quorumbook.cluster.services.web.adapters.polymarket.routes import OPERATIONS as CLOB_OPERATIONS
-from quorumbook.cluster.services.web.adapters.polymarket.routes import clob_routes
-from quorumbook.cluster.services.web.client_download import client_route
-from quorumbook.cluster.services.web.health import health_routes
-from quorumbook.cluster.services.web.http.callers import Caller, Weight
-from quorumbook.cluster.services.web.http.headers import combine
-from quorumbook.cluster.services.web.http.problems import Problem, ProblemAnswer
-from quorumbook.cluster.services.web.http.shared_answers import Content
-from quorumbook.cluster.services.web.moderation import (
+from quorumbook.cluster.services.web.api.adapters.forkast.routes import (
+    OPERATIONS as FORKAST_OPERATIONS,
+)
+from quorumbook.cluster.services.web.api.adapters.forkast.routes import forkast_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket.routes import (
+    OPERATIONS as CLOB_OPERATIONS,
+)
+from quorumbook.cluster.services.web.api.adapters.polymarket.routes import clob_routes
+from quorumbook.cluster.services.web.api.client_download import client_route
+from quorumbook.cluster.services.web.api.health import health_routes
+from quorumbook.cluster.services.web.api.moderation import (
     invitations,
     members,
     public_record,
@@ -36,11 +36,11 @@ from quorumbook.cluster.services.web.moderation import (
     requests,
     webhook,
 )
-from quorumbook.cluster.services.web.openapi import make_document, with_play_money
-from quorumbook.cluster.services.web.pages import Pages, file_response
-from quorumbook.cluster.services.web.parlays import routes as parlays
-from quorumbook.cluster.services.web.reference import STYLE, make_page
-from quorumbook.cluster.services.web.routes import (
+from quorumbook.cluster.services.web.api.openapi import make_document, with_play_money
+from quorumbook.cluster.services.web.api.pages import Pages, file_response
+from quorumbook.cluster.services.web.api.parlays import routes as parlays
+from quorumbook.cluster.services.web.api.reference import STYLE, make_page
+from quorumbook.cluster.services.web.api.routes import (
     access,
     account,
     activity,
@@ -78,12 +78,16 @@ from quorumbook.cluster.services.web.routes import (
     support,
     system,
 )
-from quorumbook.cluster.services.web.services import Services
-from quorumbook.cluster.services.web.serving.endpoint import Endpoint
-from quorumbook.cluster.services.web.serving.operations import Operation
-from quorumbook.cluster.services.web.serving.routing import Requests, fixed_first, routes_of
-from quorumbook.cluster.services.web.serving.shared_endpoint import SharedEndpoint, is_shared
-from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.serving.endpoint import Endpoint
+from quorumbook.cluster.services.web.api.serving.operations import Operation
+from quorumbook.cluster.services.web.api.serving.routing import Requests, fixed_first, routes_of
+from quorumbook.cluster.services.web.api.serving.shared_endpoint import SharedEndpoint, is_shared
+from quorumbook.cluster.services.web.settings.web_settings import origin_of
+from quorumbook.cluster.services.web.transport.http.callers import Caller, Weight
+from quorumbook.cluster.services.web.transport.http.headers import combine
+from quorumbook.cluster.services.web.transport.http.problems import Problem, ProblemAnswer
+from quorumbook.cluster.services.web.transport.http.shared_answers import Content
 
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),

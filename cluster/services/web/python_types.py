@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
+from quorumbook.cluster.services.web.api.openapi import make_document
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.openapi import make_document
 
 Schema = Mapping[str, Any]
 FOLDER: Final = Path(__file__).resolve().parents[3] / "client" / "web" / "answers"

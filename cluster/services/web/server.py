@@ -19,21 +19,21 @@ from picows.common import WSUpgradeResponse
 from quorumbook.cluster.runtime.service.memory import keep_freeing_memory
 from quorumbook.cluster.runtime.service.running import patiently
 from quorumbook.cluster.runtime.service.traces import exporting_traces
-from quorumbook.cluster.services.web.adapters.polymarket.sockets import ClobStreams
+from quorumbook.cluster.services.web.api.adapters.polymarket.sockets import ClobStreams
+from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.serving.fast_path import FastPath
+from quorumbook.cluster.services.web.api.serving.http_protocol import Sockets, WebProtocol
+from quorumbook.cluster.services.web.api.serving.metered_app import MeteredApp
+from quorumbook.cluster.services.web.api.serving.open_files import connections_allowed
+from quorumbook.cluster.services.web.api.stream.connection import headers_of
+from quorumbook.cluster.services.web.api.stream.handshake import Handshake
+from quorumbook.cluster.services.web.api.stream.hub import Hub
+from quorumbook.cluster.services.web.api.stream.ordered_connection import OrderedConnection
+from quorumbook.cluster.services.web.api.stream.trading_connection import TradingConnection
 from quorumbook.cluster.services.web.app import cancel_requests, fast_endpoints, make_app
-from quorumbook.cluster.services.web.fairness.metering import metered_task
-from quorumbook.cluster.services.web.services import Services
-from quorumbook.cluster.services.web.serving.fast_path import FastPath
-from quorumbook.cluster.services.web.serving.http_protocol import Sockets, WebProtocol
-from quorumbook.cluster.services.web.serving.metered_app import MeteredApp
-from quorumbook.cluster.services.web.serving.open_files import connections_allowed
-from quorumbook.cluster.services.web.settings import WebSettings, origin_of
-from quorumbook.cluster.services.web.stream.connection import headers_of
-from quorumbook.cluster.services.web.stream.handshake import Handshake
-from quorumbook.cluster.services.web.stream.hub import Hub
-from quorumbook.cluster.services.web.stream.ordered_connection import OrderedConnection
-from quorumbook.cluster.services.web.stream.trading_connection import TradingConnection
-from quorumbook.cluster.services.web.tracing import RequestTracer
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, origin_of
+from quorumbook.cluster.services.web.transport.fairness.metering import metered_task
+from quorumbook.cluster.services.web.transport.tracing import RequestTracer
 from quorumbook.node.watchdog import watching_loop
 
 PAGES: Final = Path(__file__).parents[2] / "web/page/dist"

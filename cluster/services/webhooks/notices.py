@@ -11,8 +11,8 @@ from quorumbook.client.event_types.venue_events import AccountOpened
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.log_marks import LogMark
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.services.web.support.titles import read_titles
-from quorumbook.cluster.services.web.support.users import users_of
+from quorumbook.cluster.services.web.users.support.titles import read_titles
+from quorumbook.cluster.services.web.users.support.users import users_of
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.services.webhooks.recorded_log import Logged
 from quorumbook.cluster.services.webhooks.settings import Topic, WebhookSettings

@@ -10,7 +10,7 @@ const PYTHON = process.env.PYTHON ?? resolve('../../../.venv/bin/python');
 const PROGRAM = `
 import json
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.openapi import make_document
+from quorumbook.cluster.services.web.api.openapi import make_document
 print(json.dumps(make_document(OPERATIONS, "0")))
 `;
 

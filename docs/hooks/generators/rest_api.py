@@ -7,10 +7,10 @@ import msgspec
 
 from generators.markup import markdown_table
 from quorumbook.cluster.runtime.output.version import installed_version
+from quorumbook.cluster.services.web.api.openapi import make_document
+from quorumbook.cluster.services.web.api.reference import make_page
+from quorumbook.cluster.services.web.api.serving.operations import Access, Operation
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.openapi import make_document
-from quorumbook.cluster.services.web.reference import make_page
-from quorumbook.cluster.services.web.serving.operations import Access, Operation
 
 
 def summaries(*, of_operator: bool = False) -> Iterator[str]:

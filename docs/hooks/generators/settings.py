@@ -11,7 +11,7 @@ from msgspec import inspect as types
 
 from generators.docstrings import field_docstrings
 from generators.markup import markdown_table
-from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.config import NodeConfig, SettlerConfig
 
 

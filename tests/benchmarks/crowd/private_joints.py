@@ -11,8 +11,8 @@ from typing import Final
 from quorumbook.cluster.demo.load.flow_setup import execute
 from quorumbook.cluster.operations.deploy.programs import CLAIMER, RECORDER
 from quorumbook.cluster.services.history.writer import BOOKS_EVERY
-from quorumbook.cluster.services.web.leaderboard import KEPT_SECONDS
-from quorumbook.cluster.services.web.routes.support import ROWS_SHOWN
+from quorumbook.cluster.services.web.api.routes.support import ROWS_SHOWN
+from quorumbook.cluster.services.web.users.leaderboard import KEPT_SECONDS
 from tests.benchmarks.crowd import goals
 from tests.benchmarks.crowd.databases import size_of
 from tests.benchmarks.crowd.exchange import PATIENCE_SECONDS, Exchange, await_recorded, run_command

@@ -24,7 +24,7 @@ from playwright.async_api import async_playwright
 from quorumbook.client import Client
 from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
 from quorumbook.cluster.runtime.output.console import print_table
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.benchmarks.interfaces.distance import HOST, ROUND_TRIP_SECONDS, Distance
 from tests.benchmarks.interfaces.features import FEATURES, Feature
 from tests.benchmarks.interfaces.stage import Stage, User, user_at

@@ -8,8 +8,8 @@ from urllib.parse import quote, urlencode
 
 from msgspec import inspect
 
-from quorumbook.cluster.services.web.serving.http_protocol import HEAD_BYTES_MAX, HEADERS_MAX
-from quorumbook.cluster.services.web.serving.request_input import (
+from quorumbook.cluster.services.web.api.serving.http_protocol import HEAD_BYTES_MAX, HEADERS_MAX
+from quorumbook.cluster.services.web.api.serving.request_input import (
     BODY_BYTES_MAX,
     ESCAPES_MAX,
     PARAMETERS_MAX,

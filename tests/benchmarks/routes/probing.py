@@ -38,21 +38,25 @@ from quorumbook.cluster.runtime.local.deployment import ensure_key
 from quorumbook.cluster.runtime.output.console import print_table
 from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.cluster.services.web import server
-from quorumbook.cluster.services.web.adapters.forkast.access import make_token
-from quorumbook.cluster.services.web.adapters.polymarket import identifiers
-from quorumbook.cluster.services.web.adapters.polymarket.credentials import (
+from quorumbook.cluster.services.web.api.adapters.forkast.access import make_token
+from quorumbook.cluster.services.web.api.adapters.polymarket import identifiers
+from quorumbook.cluster.services.web.api.adapters.polymarket.credentials import (
     Credentials,
     Login,
     create_credentials,
 )
-from quorumbook.cluster.services.web.adapters.polymarket.sockets import MARKET_PATH, USER_PATH
+from quorumbook.cluster.services.web.api.adapters.polymarket.sockets import MARKET_PATH, USER_PATH
+from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.serving.routing import ByMethod
 from quorumbook.cluster.services.web.app import all_routes
-from quorumbook.cluster.services.web.http.callers import Access
-from quorumbook.cluster.services.web.http.fragments import MESSAGE_BYTES_MAX
-from quorumbook.cluster.services.web.login.logins import COOKIE, new_operator_token
-from quorumbook.cluster.services.web.services import Services
-from quorumbook.cluster.services.web.serving.routing import ByMethod
-from quorumbook.cluster.services.web.settings import RateSettings, WebSettings, load_settings
+from quorumbook.cluster.services.web.settings.web_settings import (
+    RateSettings,
+    WebSettings,
+    load_settings,
+)
+from quorumbook.cluster.services.web.transport.http.callers import Access
+from quorumbook.cluster.services.web.transport.http.fragments import MESSAGE_BYTES_MAX
+from quorumbook.cluster.services.web.users.login.logins import COOKIE, new_operator_token
 from quorumbook.node.domain.terms import Role
 from tests.benchmarks.routes import inputs, stage
 from tests.benchmarks.routes.inputs import Input

@@ -7,10 +7,10 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any, Final
 
-from quorumbook.cluster.services.web.login.logins import NONCE_SIZE
-from quorumbook.cluster.services.web.login.seals import login_seal
-from quorumbook.cluster.services.web.login.server_key import ServerKey, read_server_key
-from quorumbook.cluster.services.web.login.tables import Login
+from quorumbook.cluster.services.web.users.login.logins import NONCE_SIZE
+from quorumbook.cluster.services.web.users.login.seals import login_seal
+from quorumbook.cluster.services.web.users.login.server_key import ServerKey, read_server_key
+from quorumbook.cluster.services.web.users.login.tables import Login
 from tests.released.filling import FAR
 from tests.released.installed import Cluster, Installed, pack, unpack_cluster, until_final
 from tests.released.release import Release

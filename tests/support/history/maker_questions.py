@@ -21,9 +21,9 @@ from quorumbook.client.history.records import (
 )
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.totals import TotalsMark
-from quorumbook.cluster.services.web.support.orders import explain_order
-from quorumbook.cluster.services.web.support.report import read_report
-from quorumbook.cluster.services.web.support.users import counterparties_of
+from quorumbook.cluster.services.web.users.support.orders import explain_order
+from quorumbook.cluster.services.web.users.support.report import read_report
+from quorumbook.cluster.services.web.users.support.users import counterparties_of
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from tests.support.history.made_up_past import END_NS, FEES, LASTING, MAKER, MadeUpPast
 from tests.support.history.postgresql_server import PostgresqlServer

@@ -31,9 +31,9 @@ from quorumbook.cluster.services.history.compression import pack_frames
 from quorumbook.cluster.services.history.totals import mark_totaled
 from quorumbook.cluster.services.play.moderation.refunding import note_page
 from quorumbook.cluster.services.play.moderation.top_up import read_holdings
-from quorumbook.cluster.services.web.members.bettors import count_bettors
-from quorumbook.cluster.services.web.members.listing import list_members
-from quorumbook.cluster.services.web.members.partners import FILLS, find_partners
+from quorumbook.cluster.services.web.users.members.bettors import count_bettors
+from quorumbook.cluster.services.web.users.members.listing import list_members
+from quorumbook.cluster.services.web.users.members.partners import FILLS, find_partners
 from quorumbook.node.domain.events import FILLED_SIZE, ORDER_FILLED
 from quorumbook.node.domain.terms import RESOLVED
 from quorumbook.node.protocol.messages import EXECUTIONS

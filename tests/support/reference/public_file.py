@@ -13,7 +13,7 @@ from quorumbook.cluster.operations.deploy.resolvers import check_sources
 from quorumbook.cluster.operations.launch.settings import limits_of
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile, parse_exchange
 from quorumbook.cluster.services.markets.file import read_markets_file
-from quorumbook.cluster.services.web.settings import RateSettings
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
 from quorumbook.node.domain.limits import Limit
 from tests.support.paths import ROOT
 from tests.support.reference.differences import WAITS, Differences

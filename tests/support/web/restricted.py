@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
 
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser
 from tests.support.web.web_process import OtherWeb

@@ -15,7 +15,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 
 from quorumbook import Client, SyncClient, usdc
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.support.free_ports import free_ports
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

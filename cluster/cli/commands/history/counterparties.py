@@ -20,7 +20,7 @@ from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.times import at_text
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.services.web.support.users import Counterparties, User
+    from quorumbook.cluster.services.web.users.support.users import Counterparties, User
 
 
 @click.command("counterparties", short_help="with whom an owner trades")
@@ -39,7 +39,7 @@ def counterparties(account: str, limit: int, maker: str | None, *, data: Path) -
 
     Example: quorumbook history counterparties alice
     """
-    from quorumbook.cluster.services.web.support.users import counterparties_of
+    from quorumbook.cluster.services.web.users.support.users import counterparties_of
 
     number, wallet = account_number(data, account), maker_wallet(data, maker)
     with current_history(data) as transaction:

@@ -380,7 +380,7 @@ def markets(*, event: int, since_ns: int, until_ns: int, data: Path, as_json: bo
     Example: quorumbook history markets --since 2027-01-01T00:00:00Z
     """
     from quorumbook.client.history.markets import read_markets
-    from quorumbook.cluster.services.web.support.titles import read_titles
+    from quorumbook.cluster.services.web.users.support.titles import read_titles
 
     with current_history(data) as transaction:
         found = read_markets(transaction, event, since_ns, until_ns)

@@ -25,7 +25,7 @@ from quorumbook.cluster.runtime.output.console import print_lines, usdc
 from quorumbook.cluster.runtime.output.csv_text import decimal
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.services.web.support.report import CsvTable, Period, Report
+    from quorumbook.cluster.services.web.users.support.report import CsvTable, Period, Report
 
 _COLUMNS: Final = ("fees", "rebates", "net", "maker", "volume", "users")
 _FLOW_COLUMNS: Final = ("day", "deposits", "withdrawals", "new users", "returning", "gas, ETH")
@@ -81,7 +81,11 @@ def revenue(
 
     Example: quorumbook history revenue --since 2027-01-01T00:00:00Z --csv days january.csv
     """
-    from quorumbook.cluster.services.web.support.report import ALL_MARKETS, read_report, report_csv
+    from quorumbook.cluster.services.web.users.support.report import (
+        ALL_MARKETS,
+        read_report,
+        report_csv,
+    )
 
     if until_ns <= since_ns:
         raise click.UsageError("--until must be after --since")

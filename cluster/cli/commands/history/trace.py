@@ -21,7 +21,7 @@ from quorumbook.cluster.services.settlement.bound_vault import bound_vault, sett
 if TYPE_CHECKING:
     from quorumbook.client.history import History
     from quorumbook.client.history.records import FillRecord, PastOrder
-    from quorumbook.cluster.services.web.support.orders import OrderStory
+    from quorumbook.cluster.services.web.users.support.orders import OrderStory
 
 _ID = click.IntRange(1, (1 << 63) - 1)
 
@@ -50,7 +50,7 @@ def trace(*, order_id: int | None, fill_id: int | None, market: int, access: Acc
     Example: quorumbook history trace --order 17
     """
     from quorumbook.cluster.operations.deploy.history import open_history
-    from quorumbook.cluster.services.web.support.orders import explain_order
+    from quorumbook.cluster.services.web.users.support.orders import explain_order
 
     if (order_id is None) == (fill_id is None):
         raise click.UsageError("give either --order or --fill")

@@ -44,7 +44,7 @@ def database_options[Decorated: Callable[..., Any]](command: Decorated) -> Decor
 def database_address(data: Path, web_config: Path | None) -> str:
     """Return the address of the exchange's database, which may not exist. Raises ConfigError."""
     from quorumbook.client.history.location import history_address
-    from quorumbook.cluster.services.web.settings import load_settings
+    from quorumbook.cluster.services.web.settings.web_settings import load_settings
 
     return history_address(data) if web_config is None else load_settings(web_config).database
 

@@ -11,7 +11,7 @@ def account_named(data: Path, name: str) -> int:
     """
     from quorumbook.client.history.database import DatabaseError, open_database
     from quorumbook.client.history.location import history_address
-    from quorumbook.cluster.services.web.leader_names import name_key
+    from quorumbook.cluster.services.web.exchange.leader_names import name_key
 
     query = (
         "SELECT account FROM web_leaderboard JOIN web_play_users USING (address) "

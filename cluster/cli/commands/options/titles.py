@@ -42,7 +42,7 @@ class Titles(NamedTuple):
 def catalogue_of(data: Path, *, writes: bool = True) -> closing[CatalogueAccess]:
     """Return the catalogue of the cluster in `data`. Most commands start faster without it."""
     from quorumbook.cluster.services.markets.texts import CatalogueAccess
-    from quorumbook.cluster.services.web.installation import catalogue_address
+    from quorumbook.cluster.services.web.users.installation import catalogue_address
 
     return closing(CatalogueAccess(catalogue_address(data, writes=writes)))
 

@@ -15,7 +15,7 @@ def web_settings_option[T](command: Callable[..., T]) -> Callable[..., T]:
 
     @wraps(command)
     def run(*arguments: object, web_settings: Path | None, **options: Any) -> T:  # noqa: ANN401
-        from quorumbook.cluster.services.web.installation import chosen_settings
+        from quorumbook.cluster.services.web.users.installation import chosen_settings
 
         with failures_explained(), chosen_settings(options["data"], web_settings):
             return command(*arguments, **options)

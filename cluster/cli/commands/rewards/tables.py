@@ -17,7 +17,7 @@ from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.play_money import play_currency
 from quorumbook.cluster.services.rewards.calculator import maker_in
-from quorumbook.cluster.services.web.installation import catalogue_address
+from quorumbook.cluster.services.web.users.installation import catalogue_address
 
 OFF: Final = "rewards are off: `rewards pool` and `rewards referrals --on` turn them on"
 

@@ -35,7 +35,7 @@ from quorumbook.cluster.operations.public_file.named_files import names_of_copie
 from quorumbook.cluster.operations.releases.services import numbers_of
 from quorumbook.cluster.runtime.local.settings_files import merged
 from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FILE
-from quorumbook.cluster.services.web.settings_file import write_web_file
+from quorumbook.cluster.services.web.settings.settings_file import write_web_file
 from quorumbook.config.durable_files import write_whole
 
 ALERTMANAGER_FILE: Final = "etc/prometheus/alertmanager.yml"

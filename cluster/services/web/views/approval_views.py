@@ -8,7 +8,7 @@ from msgspec import Meta
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.record_types.owner_records import ApprovalRecord
 from quorumbook.cluster.runtime.catalogue.store import now_ms
-from quorumbook.cluster.services.web.http.problems import invalid
+from quorumbook.cluster.services.web.transport.http.problems import invalid
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.services.web.views.order_views import Outcome, read_units
 from quorumbook.node.domain.commands import EVENT_ENTRY, MAX_SLOT

@@ -5,7 +5,7 @@ import msgspec
 from quorumbook.client import RejectedError
 from quorumbook.client.event_types.private_events import DelayEnded
 from quorumbook.client.record_types.records import DelayResultRecord
-from quorumbook.cluster.services.web.http.problems import Problem, code_name
+from quorumbook.cluster.services.web.transport.http.problems import Problem, code_name
 from quorumbook.cluster.services.web.views.account_events import reason_name
 from quorumbook.cluster.services.web.views.amounts import shares_text
 from quorumbook.cluster.services.web.views.order_views import AfterDelay, Placed

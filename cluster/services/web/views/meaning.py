@@ -12,7 +12,7 @@ import msgspec
 
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
-from quorumbook.cluster.services.web.http.problems import Problem, invalid
+from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, MarketState, OrderFlag, SelfTrade, TimeInForce
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY, NANOSECONDS_PER_SECOND, PRICE_SCALE

@@ -14,7 +14,12 @@ from quorumbook.client import NewOrder
 from quorumbook.client.event_types.private_events import OrderFilled
 from quorumbook.client.previews import Preview
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.services.web.http.problems import code_name, explain, invalid, not_found
+from quorumbook.cluster.services.web.transport.http.problems import (
+    code_name,
+    explain,
+    invalid,
+    not_found,
+)
 from quorumbook.cluster.services.web.views.amounts import (
     MONEY_PLACES,
     PRICE_PLACES,

@@ -16,7 +16,7 @@ from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.cluster.runtime.local.processes import stop_nodes
 from quorumbook.cluster.runtime.local.same_state import await_same_state
-from quorumbook.cluster.services.web.processes import find_web, health_of
+from quorumbook.cluster.services.web.settings.processes import find_web, health_of
 from tests.support.machines import HOSTS, Machines, files_in
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -14,7 +14,7 @@ import pytest
 from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.services.web.installation import catalogue_address
+from quorumbook.cluster.services.web.users.installation import catalogue_address
 from tests.support.exchanges import Operators
 from tests.support.staff import appoint_staff, together
 from tests.support.terminal import Terminal

@@ -23,7 +23,7 @@ from quorumbook.client import Client
 from quorumbook.client.history.database import open_database
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.runtime.venue import clients
-from quorumbook.cluster.services.web.installation import catalogue_address
+from quorumbook.cluster.services.web.users.installation import catalogue_address
 from quorumbook.node.domain.terms import Intent, MarketState
 from tests.cluster.services.web.test_page import chromium
 from tests.support.desk import Person, running_desk

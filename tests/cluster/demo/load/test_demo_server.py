@@ -15,7 +15,7 @@ from quorumbook.cluster.runtime.local.processes import (
     start_nodes,
     stop_all,
 )
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser
 

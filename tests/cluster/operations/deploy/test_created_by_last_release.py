@@ -21,7 +21,7 @@ from quorumbook.cluster.operations.machines.roles import read_roles
 from quorumbook.cluster.runtime.local.processes import await_leader, stop_all
 from quorumbook.cluster.runtime.local.settings_files import write_settings
 from quorumbook.cluster.runtime.local.side_processes import start, stop_side_processes
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.support.releases import FORMAT_8, unpack_released
 from tests.support.terminal import Terminal
 

@@ -16,8 +16,11 @@ from quorumbook.cluster.operations.deploy.web import prepare_web
 from quorumbook.cluster.runtime.local.deployment import Deployment, Plan, create_deployment
 from quorumbook.cluster.runtime.local.settings_files import read_values, write_values
 from quorumbook.cluster.runtime.venue.clients import read
-from quorumbook.cluster.services.web.settings import WebSettings, load_settings
-from quorumbook.cluster.services.web.settings_file import write_node_addresses, write_web_file
+from quorumbook.cluster.services.web.settings.settings_file import (
+    write_node_addresses,
+    write_web_file,
+)
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, load_settings
 from quorumbook.node.domain.limits import Limit
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until

@@ -16,7 +16,7 @@ from quorumbook.cluster.operations.machines.units import REPORTER
 from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
 from quorumbook.cluster.runtime.output.failure import VotesMissingError
 from quorumbook.cluster.runtime.service.health import serve
-from quorumbook.cluster.services.web.settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, load_settings
 from tests.cluster.operations.launch.founders import HOSTS, OTHERS, WEBS, Founders
 
 BLOCKING = '[access]\ncountry_header = "CF-IPCountry"\nblocked_countries = ["US"]\n'

@@ -30,7 +30,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
 from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.venue import clients
 from quorumbook.cluster.services.backups.backup_key import BackupKey, write_key
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from quorumbook.config.outgoing.blocking import fetch_internal
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.confirmation.replica_keys import encode_replica_keys

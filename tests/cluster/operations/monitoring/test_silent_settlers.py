@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from quorumbook.client import Client
-from quorumbook.cluster.services.web.venue import pauses
+from quorumbook.cluster.services.web.exchange.venue import pauses
 from tests.support.node.single_node import OPERATOR, single_node
 
 pytestmark = pytest.mark.integration

@@ -13,7 +13,7 @@ from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.operations.monitoring.top_screen import summary
 from quorumbook.cluster.runtime.local.live_figures import compare, report
 from quorumbook.cluster.runtime.local.side_processes import running
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 

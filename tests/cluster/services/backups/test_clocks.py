@@ -12,7 +12,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.cluster.services.backups.database_restore import restore_tables
 from quorumbook.cluster.services.backups.restore_point import RestorePoint
 from quorumbook.cluster.services.backups.store import Store
-from quorumbook.cluster.services.web.login.tables import KEYS
+from quorumbook.cluster.services.web.users.login.tables import KEYS
 from tests.cluster.services.backups.test_web_tables import add_key, valid
 from tests.support.backups import GrowingNode, backup_command, round_of
 

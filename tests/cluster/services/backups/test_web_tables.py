@@ -15,7 +15,7 @@ from quorumbook.cluster.services.backups.expiry import TABLES_COPIES_KEPT
 from quorumbook.cluster.services.backups.restore_point import RestorePoint
 from quorumbook.cluster.services.backups.store import Store
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.services.web.login.tables import KEYS, LOGINS, ApiKey, Login
+from quorumbook.cluster.services.web.users.login.tables import KEYS, LOGINS, ApiKey, Login
 from tests.support.backups import GrowingNode, flip_bit
 from tests.support.history.postgresql_server import PostgresqlServer
 

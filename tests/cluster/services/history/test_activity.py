@@ -28,11 +28,16 @@ from quorumbook.cluster.services.history import writer
 from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.cluster.services.history.writer import HistoryWriter
-from quorumbook.cluster.services.web.leader_names import write_name
-from quorumbook.cluster.services.web.support.orders import explain_order
-from quorumbook.cluster.services.web.support.report import CsvTable, Report, read_report, report_csv
-from quorumbook.cluster.services.web.support.search import Search, find_users
-from quorumbook.cluster.services.web.support.users import counterparties_of
+from quorumbook.cluster.services.web.exchange.leader_names import write_name
+from quorumbook.cluster.services.web.users.support.orders import explain_order
+from quorumbook.cluster.services.web.users.support.report import (
+    CsvTable,
+    Report,
+    read_report,
+    report_csv,
+)
+from quorumbook.cluster.services.web.users.support.search import Search, find_users
+from quorumbook.cluster.services.web.users.support.users import counterparties_of
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.protocol.messages import VENUE

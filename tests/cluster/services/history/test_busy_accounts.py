@@ -22,8 +22,8 @@ from quorumbook.client.history.records import EntryType
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.services.history import day_candles
 from quorumbook.cluster.services.markets.maker.report import read_report
-from quorumbook.cluster.services.web.adapters.polymarket import history_routes
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token
+from quorumbook.cluster.services.web.api.adapters.polymarket import history_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import Token
 from quorumbook.node.domain.terms import AccountMode, Intent
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import address_of

@@ -14,12 +14,12 @@ from quorumbook.cluster.runtime.catalogue.play_tables import add_user, note_gran
 from quorumbook.cluster.runtime.catalogue.refunds import note_refund, refunds_of, refunds_since
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
 from quorumbook.cluster.services.play.moderation.top_up import read_holdings
-from quorumbook.cluster.services.web.admission.breaks import Breaks
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.members import links
-from quorumbook.cluster.services.web.members.changes import Target, change_member
-from quorumbook.cluster.services.web.members.listing import list_members
-from quorumbook.cluster.services.web.members.partners import Partner, find_partners
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.admission.breaks import Breaks
+from quorumbook.cluster.services.web.users.members import links
+from quorumbook.cluster.services.web.users.members.changes import Target, change_member
+from quorumbook.cluster.services.web.users.members.listing import list_members
+from quorumbook.cluster.services.web.users.members.partners import Partner, find_partners
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.history.test_seasons import Seasons, board
 from tests.support.commands import basic as c

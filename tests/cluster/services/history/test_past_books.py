@@ -12,8 +12,8 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.history.past_books import books_before
 from quorumbook.cluster.services.history import writer
 from quorumbook.cluster.services.history.retention import remove_before
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.routes.past_books import read_best_prices
+from quorumbook.cluster.services.web.api.routes.past_books import read_best_prices
+from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.node.domain.terms import ASK, BID, Intent
 from tests.support.commands import basic as c
 from tests.support.history.exchange import MAKER, Exchange

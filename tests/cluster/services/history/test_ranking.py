@@ -11,9 +11,9 @@ import pytest
 from quorumbook.client.history import History
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.services.web import leader_names
-from quorumbook.cluster.services.web.leader_names import remove_name, write_name
-from quorumbook.cluster.services.web.ranking import Ranking, Trader
+from quorumbook.cluster.services.web.exchange import leader_names
+from quorumbook.cluster.services.web.exchange.leader_names import remove_name, write_name
+from quorumbook.cluster.services.web.exchange.ranking import Ranking, Trader
 from quorumbook.node.domain.terms import AccountMode, Intent
 from tests.support.commands import basic as c
 from tests.support.engine.venue_driver import address_of, key_of

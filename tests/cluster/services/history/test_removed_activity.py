@@ -11,7 +11,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.cluster.services.history.activity import catch_up_activity
 from quorumbook.cluster.services.history.retention import remove_before
-from quorumbook.cluster.services.web.support.report import report_csv
+from quorumbook.cluster.services.web.users.support.report import report_csv
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.history.test_activity import report_of, tables_of, wash
 from tests.cluster.services.history.test_totals import Crowd

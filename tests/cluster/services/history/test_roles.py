@@ -53,8 +53,8 @@ from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
 from quorumbook.cluster.services.rewards import dues
 from quorumbook.cluster.services.rewards.calculator import Calculator
-from quorumbook.cluster.services.web.leader_names import note_change
-from quorumbook.cluster.services.web.support.report import read_report
+from quorumbook.cluster.services.web.exchange.leader_names import note_change
+from quorumbook.cluster.services.web.users.support.report import read_report
 from quorumbook.cluster.services.webhooks.collecting import collect
 from quorumbook.cluster.services.webhooks.queues import open_queues
 from quorumbook.cluster.services.webhooks.settings import Receiver, WebhookSettings
@@ -398,7 +398,7 @@ def test_every_table_has_an_owner(tmp_path: Path) -> None:
         "cluster/services/web",
     ):
         for file in set((ROOT / folder).rglob("*.py")) - {
-            ROOT / "cluster/services/web/login/local_copy.py"
+            ROOT / "cluster/services/web/users/login/local_copy.py"
         }:
             names |= {*re.findall(r"CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)", file.read_text())}
 

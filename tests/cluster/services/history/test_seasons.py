@@ -17,8 +17,8 @@ from quorumbook.cluster.runtime.catalogue.seasons import (
     end_season,
 )
 from quorumbook.cluster.services.history.binding import prepare
-from quorumbook.cluster.services.web.leaderboard import in_season
-from quorumbook.cluster.services.web.ranking import Ranking, Trader
+from quorumbook.cluster.services.web.exchange.ranking import Ranking, Trader
+from quorumbook.cluster.services.web.users.leaderboard import in_season
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.history.test_ranking import Board
 from tests.support.engine.venue_driver import address_of

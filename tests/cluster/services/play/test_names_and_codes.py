@@ -13,10 +13,10 @@ from quorumbook.cluster.runtime.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
 from quorumbook.cluster.runtime.venue.play_money import currency_in, mark_address, read_currency
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.services.web.fairness.shares import UNINVITED_AN_HOUR, Shares
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.play import Play, admit
-from quorumbook.cluster.services.web.settings import RateSettings
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness.shares import UNINVITED_AN_HOUR, Shares
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.play import Play, admit
 from tests.support.terminal import Terminal
 
 
@@ -124,7 +124,7 @@ def test_database_that_has_lost_its_settings_admits_nobody(database: Database) -
 def test_many_networks_open_few_accounts_without_an_invitation(
     database: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.services.web.play.ALL_UNINVITED_AN_HOUR", 1)
+    monkeypatch.setattr("quorumbook.cluster.services.web.users.play.ALL_UNINVITED_AN_HOUR", 1)
     with closing(Store(database)) as store:
         play = Play(store, Shares(RateSettings(), bytes, float))
         asyncio.run(play.join(wallet(1), "", "2001:db8:1::1"))

@@ -11,7 +11,7 @@ from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.cluster.runtime.catalogue.moderation_tables import set_role
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.members.privacy import FOR_STRANGERS
+from quorumbook.cluster.services.web.users.members.privacy import FOR_STRANGERS
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import tables_of

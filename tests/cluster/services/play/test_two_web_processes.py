@@ -14,7 +14,7 @@ from quorumbook.cluster.runtime.catalogue import season_totals
 from quorumbook.cluster.runtime.catalogue.season_boundaries import unsaved_boundaries
 from quorumbook.cluster.runtime.local.settings_files import write_settings
 from quorumbook.cluster.runtime.local.side_processes import running, stop_side_processes
-from quorumbook.cluster.services.web.settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, load_settings
 from tests.released.kinds.member import new_key
 from tests.support.free_ports import free_ports
 from tests.support.waiting import wait_until

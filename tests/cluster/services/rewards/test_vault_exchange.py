@@ -12,7 +12,7 @@ from quorumbook.client.history.location import history_address
 from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day
 from quorumbook.cluster.runtime.catalogue.reward_terms import day_of, day_text
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
 from tests.cluster.services.rewards.test_play_exchange import address_of, buy, cash, own
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_clients import PROGRAMS, clients

@@ -21,9 +21,12 @@ from quorumbook.cluster.runtime.chain.wallet import pass_time
 from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
 from quorumbook.cluster.services.settlement.settler import freeze_check
-from quorumbook.cluster.services.web.admission.vault_condition import LATE_SECONDS, VaultCondition
-from quorumbook.cluster.services.web.settings import ChainSettings
-from quorumbook.cluster.services.web.venue import chain as web_chain
+from quorumbook.cluster.services.web.exchange.venue import chain as web_chain
+from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
+from quorumbook.cluster.services.web.users.admission.vault_condition import (
+    LATE_SECONDS,
+    VaultCondition,
+)
 from quorumbook.contracts.deploy import connect
 from tests.cluster.services.web.conftest import SharedVenue
 from tests.support.exchanges import running_exchange

@@ -25,13 +25,13 @@ from quorumbook.cluster.demo.load.benchmark import temporary_cluster
 from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.local.processes import signal_node
-from quorumbook.cluster.services.web.installation import server_key_file
-from quorumbook.cluster.services.web.login.logins import key_secret, new_key
-from quorumbook.cluster.services.web.login.server_key import read_server_key
-from quorumbook.cluster.services.web.login.tables import KEYS
-from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.cluster.services.web.stream.connection import CHANNELS_MAX
-from quorumbook.cluster.services.web.venue.owners import owner_text
+from quorumbook.cluster.services.web.api.serving.operations import Access
+from quorumbook.cluster.services.web.api.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.services.web.exchange.venue.owners import owner_text
+from quorumbook.cluster.services.web.users.installation import server_key_file
+from quorumbook.cluster.services.web.users.login.logins import key_secret, new_key
+from quorumbook.cluster.services.web.users.login.server_key import read_server_key
+from quorumbook.cluster.services.web.users.login.tables import KEYS
 from quorumbook.node.domain.terms import Intent
 
 ACCOUNTS: Final = 10_000

@@ -11,10 +11,10 @@ import pytest
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.runtime.chain.relaying import Authorization
 from quorumbook.cluster.services.web import app
-from quorumbook.cluster.services.web.adapters.forkast import routes as forkast
-from quorumbook.cluster.services.web.adapters.polymarket import data_routes
-from quorumbook.cluster.services.web.adapters.polymarket import routes as polymarket
-from quorumbook.cluster.services.web.serving.operations import Access, Weight
+from quorumbook.cluster.services.web.api.adapters.forkast import routes as forkast
+from quorumbook.cluster.services.web.api.adapters.polymarket import data_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket import routes as polymarket
+from quorumbook.cluster.services.web.api.serving.operations import Access, Weight
 from tests.cluster.services.web import test_forkast, test_polymarket_api
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_approvals import agent_of, order

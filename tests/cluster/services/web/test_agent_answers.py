@@ -14,7 +14,7 @@ from quorumbook.client import Client, SyncClient
 from quorumbook.client.agent.answers import utc
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.valuation import lots_of, value_of
-from quorumbook.cluster.services.web.venue.account_worth import KEPT_SECONDS, KeptPrices
+from quorumbook.cluster.services.web.exchange.venue.account_worth import KEPT_SECONDS, KeptPrices
 from tests.cluster.services.web.conftest import Venue
 from tests.support.agents.conversation import Conversation, in_process
 from tests.support.round_trips import counted_waits

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.services.web.login.refusals import KEPT
+from quorumbook.cluster.services.web.users.login.refusals import KEPT
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, Wallet, approve

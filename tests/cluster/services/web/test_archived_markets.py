@@ -10,9 +10,9 @@ import pytest
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.demo.load.benchmark import temporary_cluster
 from quorumbook.cluster.operations.deploy.web import prepare_web, start_web
-from quorumbook.cluster.services.web.venue.market_lists import UNUSED_SECONDS
-from quorumbook.cluster.services.web.venue.markets import Markets
-from quorumbook.cluster.services.web.venue.past import Past
+from quorumbook.cluster.services.web.exchange.venue.market_lists import UNUSED_SECONDS
+from quorumbook.cluster.services.web.exchange.venue.markets import Markets
+from quorumbook.cluster.services.web.exchange.venue.past import Past
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.protocol import messages
 from tests.support.node.gateway_node import with_single_node

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.services.web.http.problems import refused
-from quorumbook.cluster.services.web.stream import watched
-from quorumbook.cluster.services.web.stream.batches import Batches, Name
-from quorumbook.cluster.services.web.venue.market_feed import Change
+from quorumbook.cluster.services.web.api.stream import watched
+from quorumbook.cluster.services.web.api.stream.batches import Batches, Name
+from quorumbook.cluster.services.web.exchange.venue.market_feed import Change
+from quorumbook.cluster.services.web.transport.http.problems import refused
 from quorumbook.cluster.services.web.views.market_views import Book
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_streams import order, stream

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.services.web.admission.block_list import (
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
+from quorumbook.cluster.services.web.users.admission.block_list import (
     BlockList,
     parse_entries,
     read_entries,
 )
-from quorumbook.cluster.services.web.settings import load_settings
 from quorumbook.config import ConfigError
 
 ONE, OTHER = "ab" * 20, "cd" * 20

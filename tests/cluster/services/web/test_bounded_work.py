@@ -10,9 +10,16 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.services.web.fairness.long_work import gather_in_parts, map_in_parts
-from quorumbook.cluster.services.web.http.json_input import CONTAINERS_MAX, DEPTH_MAX, JsonDecoder
-from quorumbook.cluster.services.web.http.shared_answers import Content
+from quorumbook.cluster.services.web.transport.fairness.long_work import (
+    gather_in_parts,
+    map_in_parts,
+)
+from quorumbook.cluster.services.web.transport.http.json_input import (
+    CONTAINERS_MAX,
+    DEPTH_MAX,
+    JsonDecoder,
+)
+from quorumbook.cluster.services.web.transport.http.shared_answers import Content
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop

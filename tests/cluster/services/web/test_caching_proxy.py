@@ -16,8 +16,8 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
+from quorumbook.cluster.services.web.api.serving.shared_endpoint import SHARED_PATHS, is_shared
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.serving.shared_endpoint import SHARED_PATHS, is_shared
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_page import PATIENCE_MS, chromium, offer
 from tests.cluster.services.web.test_page_events import Match

@@ -2,8 +2,8 @@
 
 import pytest
 
+from quorumbook.cluster.services.web.api.serving.operations import Kind, Weight
 from quorumbook.cluster.services.web.app import OPERATIONS, cancel_requests
-from quorumbook.cluster.services.web.serving.operations import Kind, Weight
 
 
 @pytest.mark.parametrize(

@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.stream.connection import CHANNELS_MAX
-from quorumbook.cluster.services.web.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
+from quorumbook.cluster.services.web.api.stream.connection import CHANNELS_MAX
+from quorumbook.cluster.services.web.exchange.venue.kept_feeds import IN_USE_SECONDS, KeptFeeds
+from quorumbook.cluster.services.web.transport.http.problems import Problem
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.many_subscribers import ACCOUNTS, BOOKS, serve_all
 from tests.cluster.services.web.test_api import another_process

@@ -6,8 +6,8 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 
-from quorumbook.cluster.services.web.settings import ChainSettings
-from quorumbook.cluster.services.web.venue.chain import Chain, ChainError
+from quorumbook.cluster.services.web.exchange.venue.chain import Chain, ChainError
+from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
 
 pytestmark = pytest.mark.integration
 

@@ -17,11 +17,17 @@ from quorumbook.client.history.database import open_database
 from quorumbook.cluster.runtime.catalogue import change_log
 from quorumbook.cluster.runtime.catalogue.store import LIMITS, Store, now_ms
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, write_entry
-from quorumbook.cluster.services.web.catalogue import Catalogue
-from quorumbook.cluster.services.web.login import permissions
-from quorumbook.cluster.services.web.login.local_copy import LocalCopy
-from quorumbook.cluster.services.web.login.permissions import Permissions
-from quorumbook.cluster.services.web.login.tables import KEYS, LOGIN_SECONDS, LOGINS, ApiKey, Login
+from quorumbook.cluster.services.web.exchange.catalogue import Catalogue
+from quorumbook.cluster.services.web.users.login import permissions
+from quorumbook.cluster.services.web.users.login.local_copy import LocalCopy
+from quorumbook.cluster.services.web.users.login.permissions import Permissions
+from quorumbook.cluster.services.web.users.login.tables import (
+    KEYS,
+    LOGIN_SECONDS,
+    LOGINS,
+    ApiKey,
+    Login,
+)
 from tests.support.history.postgresql_server import PostgresqlServer
 
 ON_SERVER = pytest.param("postgresql", marks=[pytest.mark.integration, pytest.mark.slow])

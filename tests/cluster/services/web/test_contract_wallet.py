@@ -9,8 +9,8 @@ from eth_abi.abi import encode
 from eth_account import Account
 
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
-from quorumbook.cluster.services.web.settings import ChainSettings
-from quorumbook.cluster.services.web.venue.chain import Chain
+from quorumbook.cluster.services.web.exchange.venue.chain import Chain
+from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.contracts.devchain.accounts import development_keys
 from quorumbook.node.wallet.keccak import keccak

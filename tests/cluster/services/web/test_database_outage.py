@@ -14,8 +14,8 @@ from typing import NamedTuple
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.services.web.login.local_copy import FILE
-from quorumbook.cluster.services.web.venue.history_threads import THREADS
+from quorumbook.cluster.services.web.exchange.venue.history_threads import THREADS
+from quorumbook.cluster.services.web.users.login.local_copy import FILE
 from tests.support.history.postgresql_server import PostgresqlServer, find_programs
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until

@@ -13,8 +13,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from quorumbook.cluster.services.web.api.reference import make_page
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.reference import make_page
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 

@@ -4,7 +4,7 @@ import pytest
 
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import ScheduleRecord
-from quorumbook.cluster.services.web.venue.estimate import estimate
+from quorumbook.cluster.services.web.exchange.venue.estimate import estimate
 from quorumbook.node.domain.terms import FeeShape, Intent, TimeInForce
 
 BIDS = {5_900: 1_000, 6_000: 500}

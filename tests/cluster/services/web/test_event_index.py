@@ -4,13 +4,13 @@ from types import SimpleNamespace
 from typing import Any
 
 from quorumbook.client.history.records import TradeRecord
-from quorumbook.cluster.services.web.catalogue import Kind
-from quorumbook.cluster.services.web.event_index import (
+from quorumbook.cluster.services.web.exchange.catalogue import Kind
+from quorumbook.cluster.services.web.exchange.event_index import (
     EVENTS_SORTED_EACH_TIME,
     KEPT_SECONDS,
     EventIndex,
 )
-from quorumbook.cluster.services.web.venue.past_events import recorded_fills
+from quorumbook.cluster.services.web.exchange.venue.past_events import recorded_fills
 from quorumbook.cluster.services.web.views.about import About
 from quorumbook.node.domain.terms import MarketState
 from tests.support.web.event_loop import in_event_loop

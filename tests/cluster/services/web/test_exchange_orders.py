@@ -2,7 +2,7 @@
 
 from eth_account import Account
 
-from quorumbook.cluster.services.web.login.exchange_orders import (
+from quorumbook.cluster.services.web.users.login.exchange_orders import (
     ExchangeOrder,
     OrderDomain,
     signer_of,

@@ -11,27 +11,31 @@ import pytest
 
 from quorumbook.client import NotConnectedError
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.services.web.fairness import command_queue, shares
-from quorumbook.cluster.services.web.fairness.command_queue import (
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness import command_queue, shares
+from quorumbook.cluster.services.web.transport.fairness.command_queue import (
     IN_FLIGHT_MAX,
     OF_OWNER_MAX,
     CommandQueue,
 )
-from quorumbook.cluster.services.web.fairness.connections import PROTECTED, Connections, Slot
-from quorumbook.cluster.services.web.fairness.fair_store import FairStore
-from quorumbook.cluster.services.web.fairness.metering import (
+from quorumbook.cluster.services.web.transport.fairness.connections import (
+    PROTECTED,
+    Connections,
+    Slot,
+)
+from quorumbook.cluster.services.web.transport.fairness.fair_store import FairStore
+from quorumbook.cluster.services.web.transport.fairness.metering import (
     WAITING_MAX,
     Meter,
     metered_task,
     shared_task,
 )
-from quorumbook.cluster.services.web.fairness.processor import Activity
-from quorumbook.cluster.services.web.fairness.shares import Quota, Share, Shares
-from quorumbook.cluster.services.web.http.callers import Caller
-from quorumbook.cluster.services.web.http.headers import UNKNOWN_ADDRESS, Proxies
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.retries import answers
-from quorumbook.cluster.services.web.settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness.processor import Activity
+from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share, Shares
+from quorumbook.cluster.services.web.transport.http.callers import Caller
+from quorumbook.cluster.services.web.transport.http.headers import UNKNOWN_ADDRESS, Proxies
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.retries import answers
 from tests.support.web.event_loop import in_event_loop
 
 WALLETS = {1: b"alice", 2: b"alice", 3: b"bob"}

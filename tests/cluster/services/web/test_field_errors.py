@@ -4,7 +4,7 @@ import msgspec
 import pytest
 
 from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
-from quorumbook.cluster.services.web.http.field_errors import invalid_field
+from quorumbook.cluster.services.web.transport.http.field_errors import invalid_field
 
 
 @pytest.mark.parametrize(

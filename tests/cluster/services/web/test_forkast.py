@@ -10,9 +10,9 @@ import pytest
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.services.web.login.exchange_orders import ExchangeOrder, OrderDomain
-from quorumbook.cluster.services.web.login.tables import LOGINS, remove_old_logins
-from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings
+from quorumbook.cluster.services.web.users.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.services.web.users.login.tables import LOGINS, remove_old_logins
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Answer, Browser, Wallet

@@ -16,9 +16,12 @@ import pytest
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.runtime.catalogue import key_wallets
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.services.web.fairness.connections import PROTECTED
-from quorumbook.cluster.services.web.login.wallet_kinds import EMPTY_KEPT_MS, forget_empty_wallets
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
+from quorumbook.cluster.services.web.transport.fairness.connections import PROTECTED
+from quorumbook.cluster.services.web.users.login.wallet_kinds import (
+    EMPTY_KEPT_MS,
+    forget_empty_wallets,
+)
 from tests.cluster.services.web.conftest import Venue
 from tests.support.suspending import suspended
 from tests.support.waiting import eventually

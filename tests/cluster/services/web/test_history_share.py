@@ -10,13 +10,13 @@ from psycopg.errors import QueryCanceled
 
 from quorumbook import Client, SyncClient
 from quorumbook.client.history.database import DatabaseUnavailableError
-from quorumbook.cluster.services.web.fairness import metering
-from quorumbook.cluster.services.web.fairness.metering import Meter
-from quorumbook.cluster.services.web.fairness.shares import Shares
-from quorumbook.cluster.services.web.http.problems import Problem, refused
-from quorumbook.cluster.services.web.settings import RateSettings
-from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads
-from quorumbook.cluster.services.web.venue.past import WAIT_SECONDS
+from quorumbook.cluster.services.web.exchange.venue.history_threads import HistoryThreads
+from quorumbook.cluster.services.web.exchange.venue.past import WAIT_SECONDS
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness import metering
+from quorumbook.cluster.services.web.transport.fairness.metering import Meter
+from quorumbook.cluster.services.web.transport.fairness.shares import Shares
+from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

@@ -12,9 +12,9 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from quorumbook.cluster.services.web.serving.http_protocol import HEAD_BYTES_MAX
-from quorumbook.cluster.services.web.serving.open_files import RESERVED
-from quorumbook.cluster.services.web.serving.request_input import ESCAPES_MAX
+from quorumbook.cluster.services.web.api.serving.http_protocol import HEAD_BYTES_MAX
+from quorumbook.cluster.services.web.api.serving.open_files import RESERVED
+from quorumbook.cluster.services.web.api.serving.request_input import ESCAPES_MAX
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process
 from tests.support.paths import ROOT

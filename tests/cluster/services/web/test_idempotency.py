@@ -15,8 +15,8 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.client.web.requests import ApiKey, signed_headers
 from quorumbook.client.web.web_client import Quote
-from quorumbook.cluster.services.web.http.problems import Problem, refused
-from quorumbook.cluster.services.web.retries.answers import WINDOW_SECONDS, Idempotency
+from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
+from quorumbook.cluster.services.web.users.retries.answers import WINDOW_SECONDS, Idempotency
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process
 from tests.cluster.services.web.test_forkast import Program

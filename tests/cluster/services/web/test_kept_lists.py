@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.services.web.event_index import KEPT_SECONDS
-from quorumbook.cluster.services.web.kept_lists import (
+from quorumbook.cluster.services.web.exchange.event_index import KEPT_SECONDS
+from quorumbook.cluster.services.web.exchange.kept_lists import (
     LISTS_KEPT,
     MARKETS_LISTED_EACH_TIME,
     KeptLists,

@@ -23,9 +23,9 @@ EXPOSED = (
 )
 """The code that requests reach. Other programs read what operators write or choose as a source."""
 OF_OPERATORS = {
-    "cluster/services/web/admission/block_list.py",
-    "cluster/services/web/site/settings.py",
-    "cluster/services/web/routes/operator_findings.py",
+    "cluster/services/web/users/admission/block_list.py",
+    "cluster/services/web/settings/site/settings.py",
+    "cluster/services/web/api/routes/operator_findings.py",
 }
 """Their patterns read only the operator's own files, and the metrics of the operator's programs."""
 METHODS = ("fullmatch", "match", "search", "sub", "subn", "split", "findall", "finditer")

@@ -5,9 +5,9 @@ import time
 
 import pytest
 
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.login.server_key import ServerKey
-from quorumbook.cluster.services.web.login.wallet_login import (
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.login.server_key import ServerKey
+from quorumbook.cluster.services.web.users.login.wallet_login import (
     MESSAGE_CHARACTERS_MAX,
     check_answer,
     make_challenge,

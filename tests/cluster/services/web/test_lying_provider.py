@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from tests.cluster.services.web.conftest import Venue
 from tests.support.settlement.rpc_provider import Provider
 from tests.support.web.browser import Browser, Wallet, approve

@@ -8,7 +8,7 @@ import pytest
 from websockets.sync.client import connect
 
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.services.web.kept_lists import MARKETS_LISTED_EACH_TIME
+from quorumbook.cluster.services.web.exchange.kept_lists import MARKETS_LISTED_EACH_TIME
 from quorumbook.node.domain import commands
 from quorumbook.node.protocol.command_frames import CommandFrames
 from tests.benchmarks.crowd.filling import send

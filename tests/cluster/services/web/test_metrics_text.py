@@ -5,7 +5,7 @@ import asyncio
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 from prometheus_client.core import GaugeMetricFamily
 
-from quorumbook.cluster.services.web.metrics_text import metrics_text
+from quorumbook.cluster.services.web.transport.metrics_text import metrics_text
 
 
 def test_large_metric_is_formatted_in_steps_with_the_values_of_one_moment() -> None:

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from quorumbook.cluster.runtime.service.probe import NO_CHAIN_YET
-from quorumbook.cluster.services.web.routes.operator_findings import (
+from quorumbook.cluster.services.web.api.routes.operator_findings import (
     batch_findings,
     settler_findings,
 )

@@ -16,7 +16,7 @@ from quorumbook.client.event_types.private_events import (
     OrderRested,
 )
 from quorumbook.client.record_types.records import OrderRecord
-from quorumbook.cluster.services.web.venue.order_states import states_of
+from quorumbook.cluster.services.web.exchange.venue.order_states import states_of
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel
 from tests.cluster.services.web.test_streams import Stream, order, stream

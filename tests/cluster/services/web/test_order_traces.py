@@ -8,7 +8,7 @@ from eth_typing import HexStr
 
 from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.services.settlement.bound_vault import await_settled, bound_vault
-from quorumbook.cluster.services.web.tracing import (
+from quorumbook.cluster.services.web.transport.tracing import (
     ACCOUNT_TRACES_A_SECOND,
     RequestSpan,
     RequestTracer,

@@ -10,7 +10,7 @@ import pytest
 
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.local.processes import await_leader, signal_node
-from quorumbook.cluster.services.web.stream.trading import IN_FLIGHT_MAX
+from quorumbook.cluster.services.web.api.stream.trading import IN_FLIGHT_MAX
 from tests.cluster.services.web.test_fast_path import signed
 from tests.cluster.services.web.test_http_protocol import connected
 from tests.cluster.services.web.test_stream_orders import open_ids

@@ -11,11 +11,11 @@ import msgspec
 import pytest
 
 from quorumbook.client.web.requests import WebApi
-from quorumbook.cluster.services.web.http.callers import Access, Caller
-from quorumbook.cluster.services.web.http.read_queue import ReadQueue
-from quorumbook.cluster.services.web.pages import Pages
+from quorumbook.cluster.services.web.api.pages import Pages
 from quorumbook.cluster.services.web.server import PAGES
-from quorumbook.cluster.services.web.site.settings import SiteSettings
+from quorumbook.cluster.services.web.settings.site.settings import SiteSettings
+from quorumbook.cluster.services.web.transport.http.callers import Access, Caller
+from quorumbook.cluster.services.web.transport.http.read_queue import ReadQueue
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web.browser import Browser
 from tests.support.web.event_loop import in_event_loop

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.runtime.catalogue.store import now_ms
-from quorumbook.cluster.services.web.members.links import add_link
+from quorumbook.cluster.services.web.users.members.links import add_link
 from tests.cluster.services.play.test_exchange import new_wallet
 from tests.cluster.services.play.test_members import use
 from tests.cluster.services.web import test_forkast, test_polymarket_api

@@ -15,7 +15,7 @@ from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.runtime.local.deployment import Deployment
-from quorumbook.cluster.services.web.venue.owners import Owners
+from quorumbook.cluster.services.web.exchange.venue.owners import Owners
 from quorumbook.node.protocol.messages import ACCOUNTS
 from tests.support.terminal import running_cluster
 from tests.support.waiting import eventually

@@ -10,7 +10,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import Page, Route, expect, sync_playwright
 
-from quorumbook.cluster.services.web.http.read_queue import ReadQueue
+from quorumbook.cluster.services.web.transport.http.read_queue import ReadQueue
 from tests.cluster.services.web.conftest import Venue
 from tests.support.web import slow_network, strict_wallet
 from tests.support.web.browser import Browser, Wallet

@@ -14,7 +14,7 @@ from quorumbook.cluster.demo.load.example_exchange import void_event
 from quorumbook.cluster.runtime.catalogue.tables import Kind, write_entry
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.services.web.test_front_page import open_period, resolve_yes
 from tests.cluster.services.web.test_operator_page import type_in

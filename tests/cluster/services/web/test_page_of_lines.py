@@ -13,7 +13,7 @@ from playwright.sync_api import expect, sync_playwright
 from quorumbook.client.agent.market_answers import short_event, short_market
 from quorumbook.client.web_sync import SyncWebClient
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from quorumbook.config.json_text import decode_json
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request

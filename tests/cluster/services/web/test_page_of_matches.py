@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
 
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from tests.cluster.services.markets.sports.test_weekend import providing
 from tests.cluster.services.markets.test_up_markets import started
 from tests.support.sports import TOKEN, VARIABLES, Game, Provider, State, settings

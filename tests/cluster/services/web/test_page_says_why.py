@@ -15,7 +15,7 @@ from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.services.web.processes import find_web
+from quorumbook.cluster.services.web.settings.processes import find_web
 from tests.cluster.services.markets.sports.test_lines import WITH_LINES, priced
 from tests.cluster.services.markets.sports.test_weekend import providing
 from tests.cluster.services.markets.test_up_markets import started

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.services.web.http.page_headers import POLICY
-from quorumbook.cluster.services.web.pages import EMBED_POLICY, OVERLAY_POLICY, PAGE_NAMES
-from quorumbook.cluster.services.web.settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.api.pages import EMBED_POLICY, OVERLAY_POLICY, PAGE_NAMES
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.transport.http.page_headers import POLICY
 from quorumbook.config import ConfigError
 from tests.cluster.services.web.conftest import Venue
 from tests.support.free_ports import free_ports

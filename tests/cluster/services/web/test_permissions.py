@@ -11,12 +11,12 @@ from websockets.sync.client import connect
 
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.services.web.adapters.forkast.access import make_token
-from quorumbook.cluster.services.web.login.logins import COOKIE, key_secret, new_key
-from quorumbook.cluster.services.web.login.server_key import read_server_key
-from quorumbook.cluster.services.web.login.tables import KEYS, LOGINS, Login
-from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.cluster.services.web.venue.owners import owner_text
+from quorumbook.cluster.services.web.api.adapters.forkast.access import make_token
+from quorumbook.cluster.services.web.api.serving.operations import Access
+from quorumbook.cluster.services.web.exchange.venue.owners import owner_text
+from quorumbook.cluster.services.web.users.login.logins import COOKIE, key_secret, new_key
+from quorumbook.cluster.services.web.users.login.server_key import read_server_key
+from quorumbook.cluster.services.web.users.login.tables import KEYS, LOGINS, Login
 from tests.cluster.services.web.conftest import Venue
 from tests.support.paths import ROOT
 from tests.support.waiting import wait_until

@@ -12,19 +12,25 @@ import pytest
 
 from quorumbook.client.history.records import FillRecord
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner, trade_view
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+from quorumbook.cluster.services.web.api.adapters.polymarket.account_views import Owner, trade_view
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import (
     Token,
     order_text,
     read_order,
     read_token,
     token_text,
 )
-from quorumbook.cluster.services.web.adapters.polymarket.markets import KnownMarket
-from quorumbook.cluster.services.web.adapters.polymarket.order_terms import OrderType, read_terms
-from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder, check_order
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.login.server_key import ServerKey
+from quorumbook.cluster.services.web.api.adapters.polymarket.markets import KnownMarket
+from quorumbook.cluster.services.web.api.adapters.polymarket.order_terms import (
+    OrderType,
+    read_terms,
+)
+from quorumbook.cluster.services.web.api.adapters.polymarket.typed_data import (
+    SignedOrder,
+    check_order,
+)
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.login.server_key import ServerKey
 from quorumbook.cluster.services.web.views.market_details import Details
 from quorumbook.node.domain.terms import Intent, Liquidity, TimeInForce
 

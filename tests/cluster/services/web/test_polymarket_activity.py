@@ -3,7 +3,7 @@
 import pytest
 
 from quorumbook.client.history.records import EntryType, StatementEntry
-from quorumbook.cluster.services.web.adapters.polymarket import data_activity
+from quorumbook.cluster.services.web.api.adapters.polymarket import data_activity
 
 
 @pytest.mark.parametrize(

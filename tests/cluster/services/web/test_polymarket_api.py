@@ -14,12 +14,12 @@ from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.runtime.venue.roles import agree
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import (
     condition_text,
     order_text,
 )
-from quorumbook.cluster.services.web.adapters.polymarket.typed_data import AMOY, login_digest
-from quorumbook.cluster.services.web.login.exchange_orders import ExchangeOrder, OrderDomain
+from quorumbook.cluster.services.web.api.adapters.polymarket.typed_data import AMOY, login_digest
+from quorumbook.cluster.services.web.users.login.exchange_orders import ExchangeOrder, OrderDomain
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process

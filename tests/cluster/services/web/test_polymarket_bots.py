@@ -9,8 +9,8 @@ import pytest
 from eth_account.messages import encode_typed_data
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
-from quorumbook.cluster.services.web.adapters.polymarket.typed_data import AMOY, POLYGON
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.typed_data import AMOY, POLYGON
 from quorumbook.node.wallet.keccak import keccak
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens

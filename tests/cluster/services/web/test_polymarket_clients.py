@@ -6,9 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import Token, condition_text
-from quorumbook.cluster.services.web.adapters.polymarket.order_terms import OrderType, read_terms
-from quorumbook.cluster.services.web.adapters.polymarket.typed_data import SignedOrder
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import (
+    Token,
+    condition_text,
+)
+from quorumbook.cluster.services.web.api.adapters.polymarket.order_terms import (
+    OrderType,
+    read_terms,
+)
+from quorumbook.cluster.services.web.api.adapters.polymarket.typed_data import SignedOrder
 from tests.cluster.services.web.conftest import Venue, Venues
 from tests.cluster.services.web.test_polymarket_api import Program, tokens
 from tests.cluster.services.web.test_polymarket_bots import market_with_fee

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, tokens
 from tests.support.waiting import wait_until

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS
+from quorumbook.cluster.services.web.users.heartbeats import EXPIRY_SECONDS
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program, channel, tokens
 from tests.support.waiting import wait_until

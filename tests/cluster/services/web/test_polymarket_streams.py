@@ -9,7 +9,7 @@ import pytest
 from websockets.sync.client import ClientConnection
 
 from quorumbook.client import Client, SyncClient
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import (
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import (
     condition_text,
     order_text,
 )

@@ -14,37 +14,37 @@ from quorumbook import Intent, NewOrder
 from quorumbook.client import ClientError, NotConnectedError
 from quorumbook.client.streams.reader import QUERIES_AT_ONCE
 from quorumbook.client.transport.resend import ResendQueue
-from quorumbook.cluster.services.web.fairness import (
+from quorumbook.cluster.services.web.api.stream import outbox
+from quorumbook.cluster.services.web.api.trading import acting
+from quorumbook.cluster.services.web.api.trading.placing import place_orders
+from quorumbook.cluster.services.web.exchange.venue.exchange import STALLED_SECONDS, Exchange
+from quorumbook.cluster.services.web.exchange.venue.history_threads import HistoryThreads
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness import (
     command_queue,
     order_queue,
     query_queue,
     unsent_orders,
 )
-from quorumbook.cluster.services.web.fairness.command_queue import (
+from quorumbook.cluster.services.web.transport.fairness.command_queue import (
     IN_FLIGHT_MAX,
     OF_OWNER_MAX,
     CommandQueue,
 )
-from quorumbook.cluster.services.web.fairness.metering import Meter
-from quorumbook.cluster.services.web.fairness.overload import Overload
-from quorumbook.cluster.services.web.fairness.query_queue import QueryQueue
-from quorumbook.cluster.services.web.fairness.shares import Shares
-from quorumbook.cluster.services.web.fairness.unsent_orders import UnsentOrders
-from quorumbook.cluster.services.web.http.callers import Weight
-from quorumbook.cluster.services.web.http.problems import (
+from quorumbook.cluster.services.web.transport.fairness.metering import Meter
+from quorumbook.cluster.services.web.transport.fairness.overload import Overload
+from quorumbook.cluster.services.web.transport.fairness.query_queue import QueryQueue
+from quorumbook.cluster.services.web.transport.fairness.shares import Shares
+from quorumbook.cluster.services.web.transport.fairness.unsent_orders import UnsentOrders
+from quorumbook.cluster.services.web.transport.http.callers import Weight
+from quorumbook.cluster.services.web.transport.http.problems import (
     OverloadedError,
     Problem,
     overloaded,
     problem_of,
 )
-from quorumbook.cluster.services.web.retries import EarlierOrders
-from quorumbook.cluster.services.web.retries.recent_orders import RecentOrders
-from quorumbook.cluster.services.web.settings import RateSettings
-from quorumbook.cluster.services.web.stream import outbox
-from quorumbook.cluster.services.web.trading import acting
-from quorumbook.cluster.services.web.trading.placing import place_orders
-from quorumbook.cluster.services.web.venue.exchange import STALLED_SECONDS, Exchange
-from quorumbook.cluster.services.web.venue.history_threads import HistoryThreads
+from quorumbook.cluster.services.web.users.retries import EarlierOrders
+from quorumbook.cluster.services.web.users.retries.recent_orders import RecentOrders
 from quorumbook.node.protocol.messages import MAX_QUERIES
 from tests.cluster.services.web.test_fair_shares import contended
 from tests.support.web.event_loop import in_event_loop
@@ -227,7 +227,7 @@ async def test_retry_of_an_order_that_was_sent_is_unknown_and_not_refused() -> N
 async def test_exchange_is_stalled_while_its_oldest_command_has_no_reply(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("quorumbook.cluster.services.web.venue.exchange._AGAIN_SECONDS", 0)
+    monkeypatch.setattr("quorumbook.cluster.services.web.exchange.venue.exchange._AGAIN_SECONDS", 0)
     session = SimpleNamespace(failure=None, number=1, leader="node", queue=ResendQueue(8))
     client: Any = SimpleNamespace(session=session)
     exchange = Exchange(lambda: client)

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.serving.request_input import _pairs
+from quorumbook.cluster.services.web.api.serving.request_input import _pairs
+from quorumbook.cluster.services.web.transport.http.problems import Problem
 
 PIECES = ["a", "=", "&", "+", ";", "%", "%2", "%26", "%3D", "%2B", "%c3", "%A4", "%ff", "%00"]
 

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from quorumbook.cluster.services.web.heartbeats import EXPIRY_SECONDS
+from quorumbook.cluster.services.web.users.heartbeats import EXPIRY_SECONDS
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process
 from tests.support.waiting import wait_until

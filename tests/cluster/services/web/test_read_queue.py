@@ -6,19 +6,19 @@ from collections.abc import Iterable
 
 import pytest
 
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.http.read_queue import (
-    OVERLOADED_SECONDS,
-    VISITOR_WAIT_SECONDS,
-    WAITING_LEAST,
-    ReadQueue,
-)
-from quorumbook.cluster.services.web.venue.history_threads import (
+from quorumbook.cluster.services.web.exchange.venue.history_threads import (
     PUBLIC_THREADS,
     PUBLIC_WAIT_SECONDS,
     PUBLIC_WAITING_LEAST,
     HistoryThreads,
     asker,
+)
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.transport.http.read_queue import (
+    OVERLOADED_SECONDS,
+    VISITOR_WAIT_SECONDS,
+    WAITING_LEAST,
+    ReadQueue,
 )
 from tests.support.web.event_loop import in_event_loop
 

@@ -3,7 +3,7 @@
 from types import SimpleNamespace
 from typing import Any
 
-from quorumbook.cluster.services.web.node_metrics import Measured, RecentLatency
+from quorumbook.cluster.services.web.exchange.node_metrics import Measured, RecentLatency
 
 
 def look(last_second: int, total: int, node: int = 1) -> Measured:

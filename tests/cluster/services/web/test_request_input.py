@@ -8,11 +8,11 @@ import pytest
 from websockets.exceptions import InvalidStatus
 from websockets.sync.client import connect
 
+from quorumbook.cluster.services.web.api.serving.operations import Access
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.http.headers import UNKNOWN_ADDRESS, Proxies, combine
-from quorumbook.cluster.services.web.http.json_input import DEPTH_MAX, JsonDecoder
-from quorumbook.cluster.services.web.serving.operations import Access
-from quorumbook.cluster.services.web.settings import origin_of
+from quorumbook.cluster.services.web.settings.web_settings import origin_of
+from quorumbook.cluster.services.web.transport.http.headers import UNKNOWN_ADDRESS, Proxies, combine
+from quorumbook.cluster.services.web.transport.http.json_input import DEPTH_MAX, JsonDecoder
 from quorumbook.config.outgoing.blocking import fetch
 from quorumbook.config.outgoing.messages import Request
 from tests.cluster.services.web.conftest import Venue

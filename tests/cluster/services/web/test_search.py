@@ -6,7 +6,7 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.client.search_words import TERMS_RANKED, telling_terms, words_of
-from quorumbook.cluster.services.web.event_index import EventIndex
+from quorumbook.cluster.services.web.exchange.event_index import EventIndex
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_event_index import Held
 from tests.cluster.services.web.test_page_trading import new_market

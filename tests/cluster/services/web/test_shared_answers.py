@@ -5,9 +5,9 @@ import gzip
 
 import pytest
 
-from quorumbook.cluster.services.web.http import shared_answers
-from quorumbook.cluster.services.web.http.problems import Problem, not_found
-from quorumbook.cluster.services.web.http.shared_answers import Content, SharedAnswers
+from quorumbook.cluster.services.web.transport.http import shared_answers
+from quorumbook.cluster.services.web.transport.http.problems import Problem, not_found
+from quorumbook.cluster.services.web.transport.http.shared_answers import Content, SharedAnswers
 from tests.support.web.event_loop import in_event_loop
 
 

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from quorumbook.cluster.services.web.fairness.shared_work import Readings, SharedRuns
+from quorumbook.cluster.services.web.transport.fairness.shared_work import Readings, SharedRuns
 
 
 class Work:

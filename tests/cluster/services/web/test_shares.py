@@ -7,8 +7,8 @@ import pytest
 from quorumbook.client import Client, SyncClient
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
-from quorumbook.cluster.services.web.administration import create_key
-from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.api.administration import create_key
+from quorumbook.cluster.services.web.api.serving.operations import Access
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_api import another_process
 from tests.cluster.services.web.test_idempotency import through

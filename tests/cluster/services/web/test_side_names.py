@@ -6,7 +6,7 @@ import pytest
 
 from quorumbook.cluster.runtime.catalogue.team_names import names_digest
 from quorumbook.cluster.runtime.parsing.titles import log_name
-from quorumbook.cluster.services.web.catalogue import _about
+from quorumbook.cluster.services.web.exchange.catalogue import _about
 from quorumbook.config.json_text import encode_json
 
 EARLIER = "movable:both 2027-01-08T14:00:00Z 1a2b3c4d 5e6f7a8b"

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 import pytest
 
 from quorumbook.cluster.runtime.local.processes import stop_all
-from quorumbook.cluster.services.web.settings import load_settings
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from quorumbook.node.protocol import messages
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_polymarket_api import Program

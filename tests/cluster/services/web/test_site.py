@@ -18,14 +18,14 @@ from quorumbook.cluster.operations.deploy.saved_file import keep_named_files, sa
 from quorumbook.cluster.operations.deploy.web import prepare_web
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.login.server_key import read_server_key
-from quorumbook.cluster.services.web.login.wallet_login import check_answer, make_challenge
 from quorumbook.cluster.services.web.server import PAGES
-from quorumbook.cluster.services.web.settings import load_settings
-from quorumbook.cluster.services.web.site import colors
-from quorumbook.cluster.services.web.site.appearance import Appearance
-from quorumbook.cluster.services.web.site.settings import SiteSettings, load_site
+from quorumbook.cluster.services.web.settings.site import colors
+from quorumbook.cluster.services.web.settings.site.appearance import Appearance
+from quorumbook.cluster.services.web.settings.site.settings import SiteSettings, load_site
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.login.server_key import read_server_key
+from quorumbook.cluster.services.web.users.login.wallet_login import check_answer, make_challenge
 from quorumbook.config import ConfigError
 from tests.support.web.browser import Wallet
 

@@ -4,7 +4,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from quorumbook.cluster.services.web.venue.past import OPTIONAL_SECONDS, Past
+from quorumbook.cluster.services.web.exchange.venue.past import OPTIONAL_SECONDS, Past
 from tests.support.web.event_loop import in_event_loop
 
 

@@ -12,14 +12,14 @@ from typing import Any
 import pytest
 from structlog.testing import capture_logs
 
-from quorumbook.cluster.services.web.fairness.metering import Meter, current_step
-from quorumbook.cluster.services.web.fairness.waits import (
+from quorumbook.cluster.services.web.transport.fairness.metering import Meter, current_step
+from quorumbook.cluster.services.web.transport.fairness.waits import (
     WAITS_MAX,
     Stage,
     WaitingFor,
     without_overlaps,
 )
-from quorumbook.cluster.services.web.tracing import (
+from quorumbook.cluster.services.web.transport.tracing import (
     ACCOUNT_EXPLAINED_A_SECOND,
     EXPLAINED_A_SECOND,
     NotedOrder,

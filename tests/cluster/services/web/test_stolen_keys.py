@@ -10,10 +10,10 @@ import pytest
 
 from quorumbook.client import Client, RejectedError, SyncClient, load_key
 from quorumbook.cluster.services.web import app
-from quorumbook.cluster.services.web.adapters.forkast import routes as forkast_routes
-from quorumbook.cluster.services.web.adapters.polymarket import data_routes
-from quorumbook.cluster.services.web.adapters.polymarket import routes as polymarket_routes
-from quorumbook.cluster.services.web.serving.operations import Access, Operation
+from quorumbook.cluster.services.web.api.adapters.forkast import routes as forkast_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket import data_routes
+from quorumbook.cluster.services.web.api.adapters.polymarket import routes as polymarket_routes
+from quorumbook.cluster.services.web.api.serving.operations import Access, Operation
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.web import test_forkast, test_polymarket_api

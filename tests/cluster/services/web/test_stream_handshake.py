@@ -7,11 +7,11 @@ from typing import Any, cast
 
 import pytest
 
-from quorumbook.cluster.services.web.http.callers import Access, Caller
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.retries import Retries
-from quorumbook.cluster.services.web.services import Services
-from quorumbook.cluster.services.web.stream.handshake import Handshake
+from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.stream.handshake import Handshake
+from quorumbook.cluster.services.web.transport.http.callers import Access, Caller
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.retries import Retries
 
 
 class Rows(dict[str, str]):

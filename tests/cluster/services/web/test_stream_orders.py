@@ -13,7 +13,7 @@ from websockets.frames import Opcode
 
 from quorumbook.client import Client, SyncClient
 from quorumbook.cluster.runtime.venue.roles import agree
-from quorumbook.cluster.services.web.stream.cancel_on_disconnect import LISTED_MIN
+from quorumbook.cluster.services.web.api.stream.cancel_on_disconnect import LISTED_MIN
 from quorumbook.node.domain.terms import PauseLevel, PauseScope
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_approvals import agent_of, owner_of

@@ -13,7 +13,7 @@ from websockets.exceptions import InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.client import Client
-from quorumbook.cluster.services.web.stream.account_channel import PAST_MAX
+from quorumbook.cluster.services.web.api.stream.account_channel import PAST_MAX
 from quorumbook.node.domain.terms import Intent, TimeInForce
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until

@@ -17,9 +17,9 @@ from quorumbook.cluster.runtime.chain import wallet as chain
 from quorumbook.cluster.runtime.chain.vault_interface import Interface
 from quorumbook.cluster.runtime.local.deployment import read_key
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault, deposit
+from quorumbook.cluster.services.web.api.serving.operations import Access
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.login.readers import new_reader_token
-from quorumbook.cluster.services.web.serving.operations import Access
+from quorumbook.cluster.services.web.users.login.readers import new_reader_token
 from quorumbook.contracts import deploy
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.services.web.conftest import Venue

@@ -13,7 +13,7 @@ import pytest
 from playwright.sync_api import Request, Route, expect
 
 from quorumbook import ApiError, WebClient
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_agent_answers import Desk, desk, new_desk
 from tests.cluster.services.web.test_api import another_process

@@ -20,7 +20,7 @@ from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.cluster.services.markets.model import evidence_hash
 from quorumbook.cluster.services.markets.observations import Observations
 from quorumbook.cluster.services.markets.texts import CatalogueAccess
-from quorumbook.cluster.services.web.adapters.polymarket.identifiers import condition_text
+from quorumbook.cluster.services.web.api.adapters.polymarket.identifiers import condition_text
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_page import Visitor, chromium, visitor
 from tests.support.waiting import wait_until

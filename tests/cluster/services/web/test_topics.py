@@ -1,6 +1,6 @@
 """Public streams: a slow reader skips old updates and gets the latest state."""
 
-from quorumbook.cluster.services.web.stream.topics import Topic
+from quorumbook.cluster.services.web.api.stream.topics import Topic
 
 
 class Numbers(Topic):

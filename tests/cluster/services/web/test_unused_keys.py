@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
-from quorumbook.cluster.services.web.login.key_quota import NEW_A_DAY
-from quorumbook.cluster.services.web.login.unused_keys import UNUSED_MS
-from quorumbook.cluster.services.web.settings import RateSettings, load_settings
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings, load_settings
+from quorumbook.cluster.services.web.users.login.key_quota import NEW_A_DAY
+from quorumbook.cluster.services.web.users.login.unused_keys import UNUSED_MS
 from tests.cluster.services.web.conftest import Venue
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser

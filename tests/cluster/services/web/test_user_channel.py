@@ -9,14 +9,14 @@ from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed
 
 from quorumbook.client import NotConnectedError
-from quorumbook.cluster.services.web.adapters.polymarket.account_views import Owner
-from quorumbook.cluster.services.web.adapters.polymarket.sockets import ClobSocket
-from quorumbook.cluster.services.web.adapters.polymarket.user_channel import UserChannel
-from quorumbook.cluster.services.web.fairness.connections import Connections, Slot
-from quorumbook.cluster.services.web.fairness.shares import Shares
-from quorumbook.cluster.services.web.settings import RateSettings
-from quorumbook.cluster.services.web.stream.outbox import Outbox
-from quorumbook.cluster.services.web.websocket_upgrade import WebSocketProtocol
+from quorumbook.cluster.services.web.api.adapters.polymarket.account_views import Owner
+from quorumbook.cluster.services.web.api.adapters.polymarket.sockets import ClobSocket
+from quorumbook.cluster.services.web.api.adapters.polymarket.user_channel import UserChannel
+from quorumbook.cluster.services.web.api.stream.outbox import Outbox
+from quorumbook.cluster.services.web.settings.web_settings import RateSettings
+from quorumbook.cluster.services.web.transport.fairness.connections import Connections, Slot
+from quorumbook.cluster.services.web.transport.fairness.shares import Shares
+from quorumbook.cluster.services.web.transport.websocket_upgrade import WebSocketProtocol
 
 pytestmark = pytest.mark.integration
 

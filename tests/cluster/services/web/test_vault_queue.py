@@ -7,9 +7,9 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.cluster.runtime.chain.steps import Steps
-from quorumbook.cluster.services.web.venue import vault_queue
-from quorumbook.cluster.services.web.venue.chain import ChainError
-from quorumbook.cluster.services.web.venue.vault_queue import FollowedQueue
+from quorumbook.cluster.services.web.exchange.venue import vault_queue
+from quorumbook.cluster.services.web.exchange.venue.chain import ChainError
+from quorumbook.cluster.services.web.exchange.venue.vault_queue import FollowedQueue
 
 VAULT: Final[Any] = SimpleNamespace(address=bytes(20), version=3)
 

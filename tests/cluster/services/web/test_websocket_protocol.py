@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from websockets.frames import Close, Frame, Opcode
 
-from quorumbook.cluster.services.web.http.fragments import message_limit
+from quorumbook.cluster.services.web.transport.http.fragments import message_limit
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_http_protocol import Connection, connected
 

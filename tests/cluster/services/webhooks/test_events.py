@@ -12,7 +12,7 @@ from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.catalogue.tables import Kind, subject_of, write_entry
 from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.cluster.services.history.rewind import rewind
-from quorumbook.cluster.services.web.leader_names import write_name
+from quorumbook.cluster.services.web.exchange.leader_names import write_name
 from quorumbook.cluster.services.webhooks import queues, recorded_log
 from quorumbook.cluster.services.webhooks.collecting import collect
 from quorumbook.cluster.services.webhooks.settings import Receiver, Topic, WebhookSettings

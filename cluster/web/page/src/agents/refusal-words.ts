@@ -20,7 +20,7 @@ const REASONS: Record<string, string> = {
   terms_not_accepted: msg('You have not accepted the exchange’s current terms. Any market’s order form shows them.'),
 };
 
-/** The server stores what was tried as an English text. cluster/services/web/trading/acting.py writes that of an order. */
+/** The server stores what was tried as an English text. cluster/services/web/api/trading/acting.py writes that of an order. */
 const ORDER = /^(buy|sell) ([\d.]+)( worth of)? (yes|no) at ([\d.]+) in market (\d+)$/;
 const OTHER_ATTEMPTS: [RegExp, string][] = [
   [/^cancel/, msg('Tried to cancel orders.')],

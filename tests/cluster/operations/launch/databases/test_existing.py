@@ -18,9 +18,9 @@ from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.services.history import expiry
 from quorumbook.cluster.services.history.binding import prepare
 from quorumbook.cluster.services.history.partitions import Month, Partitions
-from quorumbook.cluster.services.web.leader_names import write_name
-from quorumbook.cluster.services.web.login.permissions import open_permissions
-from quorumbook.cluster.services.web.settings import WebSettings
+from quorumbook.cluster.services.web.exchange.leader_names import write_name
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings
+from quorumbook.cluster.services.web.users.login.permissions import open_permissions
 from tests.cluster.services.history.test_roles import query
 from tests.support.history.postgresql_server import PostgresqlServer
 

@@ -11,9 +11,9 @@ from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.moderation_tables import FOUNDER, Request
 from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
 from quorumbook.cluster.runtime.catalogue.webhook import read_webhook, set_webhook
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.members import allowances
-from quorumbook.cluster.services.web.members.changes import (
+from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.users.members import allowances
+from quorumbook.cluster.services.web.users.members.changes import (
     Change,
     Target,
     change_member,

@@ -11,8 +11,8 @@ from quorumbook.client.history import sqlite
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.cluster.runtime.catalogue.member_tables import set_state
 from quorumbook.cluster.services.play.moderation.top_up import read_holdings
-from quorumbook.cluster.services.web.members import listing
-from quorumbook.cluster.services.web.members.partners import Partner, find_partners
+from quorumbook.cluster.services.web.users.members import listing
+from quorumbook.cluster.services.web.users.members.partners import Partner, find_partners
 from tests.support.history.many_members import WORK, fill
 
 pytestmark = pytest.mark.integration

@@ -8,8 +8,8 @@ import pytest
 from quorumbook.client.history.database import Database, open_database
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.services.backups.web_tables import copy_tables, load_tables
-from quorumbook.cluster.services.web.http.problems import Problem
-from quorumbook.cluster.services.web.leader_names import remove_name, write_name
+from quorumbook.cluster.services.web.exchange.leader_names import remove_name, write_name
+from quorumbook.cluster.services.web.transport.http.problems import Problem
 from tests.cluster.services.play.test_names_and_codes import database, wallet
 
 __all__ = ["database"]

@@ -14,8 +14,8 @@ import pytest
 from mcp_types import ElicitResult
 
 from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
-from quorumbook.cluster.services.web.login.logins import CLOCK_MS_MAX
-from quorumbook.cluster.services.web.retries.shared_requests import READ_SECONDS
+from quorumbook.cluster.services.web.users.login.logins import CLOCK_MS_MAX
+from quorumbook.cluster.services.web.users.retries.shared_requests import READ_SECONDS
 from tests.cluster.services.web.parlays.conftest import Bookmaker
 from tests.cluster.services.web.test_crowd import trade
 from tests.cluster.services.web.test_polymarket_api import Program, channel

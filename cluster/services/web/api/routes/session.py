@@ -1,0 +1,380 @@
+"""Operations about who is logged in, and about API keys."""
+
+import secrets
+import time
+from functools import partial
+from typing import Annotated, Final, Literal
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from quorumbook.client.history.database import DatabaseError
+from quorumbook.cluster.runtime.catalogue import key_wallets
+from quorumbook.cluster.runtime.catalogue.key_uses import last_uses
+from quorumbook.cluster.services.web.api.serving.operations import (
+    Access,
+    Call,
+    Caller,
+    Operations,
+    Quota,
+    require_wallet,
+)
+from quorumbook.cluster.services.web.api.trading.approvals import (
+    approval_in,
+    approvals_of,
+    end_slot,
+)
+from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid, not_found
+from quorumbook.cluster.services.web.users.login import readers
+from quorumbook.cluster.services.web.users.login.forkast_texts import revoke_texts
+from quorumbook.cluster.services.web.users.login.logins import (
+    COOKIE,
+    LOGIN_SECONDS,
+    ApiKey,
+    read_networks,
+)
+from quorumbook.cluster.services.web.users.login.tables import slot_of
+from quorumbook.cluster.services.web.users.login.wallet_kinds import has_key
+from quorumbook.cluster.services.web.users.login.wallet_login import (
+    MESSAGE_CHARACTERS_MAX,
+    check_answer,
+    make_challenge,
+    read_address,
+)
+from quorumbook.cluster.services.web.users.members import links
+from quorumbook.cluster.services.web.views.approval_views import Slot
+
+operations: Final = Operations("Login")
+Scope = Literal["read", "trade"]
+SessionScope = Literal["read", "trade", "operator", "reader"]
+_SCOPES: Final[dict[Access, list[Scope]]] = {
+    Access.READ: ["read"],
+    Access.TRADE: ["read", "trade"],
+}
+_DEFAULT_CHAIN: Final = 1
+_Network = Annotated[str, Meta(max_length=100)]
+
+
+class Session(msgspec.Struct, frozen=True):
+    """Who is logged in. Send `csrf_token` as X-CSRF-Token with every write."""
+
+    account: int | None
+    address: str | None
+    scopes: list[SessionScope]
+    csrf_token: str | None
+    expires_at: int | None
+
+
+class LoggedIn(Session, frozen=True):
+    """With `signed_by_code`, the wallet has not signed with its address's own key.
+
+    The nodes cannot check such signatures, so it approves with a transaction.
+    """
+
+    signed_by_code: bool = False
+
+
+class ChallengeRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """The address of a wallet."""
+
+    address: str
+
+
+class ChallengeText(msgspec.Struct, frozen=True):
+    """A text that the wallet is to sign (EIP-4361)."""
+
+    message: str
+    expires_at: int
+
+
+class LoginRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """The text, and what the wallet made of it.
+
+    With play money, `link` is what follows the `#` of a link that works once.
+    """
+
+    message: Annotated[str, Meta(max_length=MESSAGE_CHARACTERS_MAX)]
+    signature: str
+    link: Annotated[str, Meta(max_length=200)] = ""
+
+
+class OperatorLogin(msgspec.Struct, forbid_unknown_fields=True):
+    """A token that works once."""
+
+    token: Annotated[str, Meta(max_length=300)]
+
+
+class KeyRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """What an API key may do, until when, and from which networks (all, if none is given).
+
+    With a `slot` above 0, it trades within the budget of that approval, and in its subaccount.
+    """
+
+    label: Annotated[str, Meta(max_length=100)] = ""
+    scopes: list[Scope] = msgspec.field(default_factory=lambda: ["read"])
+    expires_at: Annotated[int, Meta(ge=1, le=1 << 42)] | None = None
+    networks: Annotated[list[_Network], Meta(max_length=20)] = msgspec.field(default_factory=list)
+    slot: Slot = 0
+
+
+class KeyView(msgspec.Struct, frozen=True):
+    """An API key.
+
+    `last_used_at` is exact to a minute. It is null if no use is recorded, and missing while the
+    database does not answer.
+    """
+
+    id: str
+    label: str
+    scopes: list[Scope]
+    networks: list[str]
+    created_at: int
+    expires_at: int | None
+    slot: int
+    last_used_at: int | UnsetType | None = UNSET
+
+
+class NewKey(msgspec.Struct, frozen=True):
+    """A new API key. The secret is shown only now."""
+
+    key: KeyView
+    secret: str
+    status: str = "accepted"
+
+
+class Keys(msgspec.Struct, frozen=True):
+    """The API keys of an account."""
+
+    data: list[KeyView]
+
+
+class Ended(msgspec.Struct, frozen=True):
+    """A login or a key has ended."""
+
+    status: str = "accepted"
+
+
+@operations.get("/v1/session")
+async def get_session(call: Call) -> Session:
+    """Get who is logged in. Without a login all fields are null."""
+    return _shown(await call.services.logins.of_cookie(call.headers))
+
+
+@operations.post("/v1/login/challenge", Access.PUBLIC)
+async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
+    """Get a text that a wallet signs to log in, with `personal_sign`."""
+    address, issued = read_address(body.address), int(time.time())
+    found = make_challenge(
+        call.services.key,
+        address,
+        _origin(call, call.services.settings.public_origins),
+        await _chain_id(call),
+        secrets.token_hex(8),
+        issued,
+        site=call.services.settings.site.name,
+    )
+    return ChallengeText(found.message, found.expires_at * 1_000)
+
+
+@operations.post("/v1/login", Access.PUBLIC)
+async def log_in(call: Call, body: LoginRequest) -> LoggedIn:
+    """Log a browser in: sets a cookie.
+
+    A wallet that is a contract signs as in ERC-1271.
+    """
+    origins = call.services.settings.public_origins
+    _origin(call, origins)
+    # A wallet may have signed a text for localhost for any program on its user's machine.
+    if not any(f"\nURI: {one}\n" in body.message for one in origins):
+        raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
+    signed = await check_answer(
+        call.services.key,
+        body.message,
+        body.signature,
+        await _chain_id(call),
+        partial(_is_signed_by_contract, call),
+        site=call.services.settings.site.name,
+    )
+    await call.services.owners.current()  # A login names its cluster.
+    account = call.services.owners.last_account_of(signed.address)
+    call.services.shares.of(Caller(account=account), call.peer).take(Quota.ROWS)
+    if signed.has_key:
+        await call.services.store.write(partial(key_wallets.note, address=signed.address))
+    if call.services.owners.play_currency and await call.services.play_currency():
+        token, caller = await _log_member_in(call, signed.address, signed.nonce, body.link)
+    elif body.link:
+        raise invalid("link", "links work only with play money")
+    else:
+        token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
+    call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
+    return LoggedIn(**msgspec.structs.asdict(_shown(caller)), signed_by_code=not signed.has_key)
+
+
+async def _log_member_in(call: Call, wallet: bytes, nonce: str, link: str) -> tuple[str, Caller]:
+    """Log in as the account that a link has given the wallet, or else as the wallet itself."""
+    services, address_of = call.services, partial(links.address_of, wallet=wallet)
+    if link:
+        has_account = bool(await services.owners.account_of(wallet))
+        await services.play.write(
+            partial(links.use_link, token=link, wallet=wallet, has_account=has_account)
+        )
+        await services.permissions.refresh()  # A recovery has ended logins.
+    login = await services.logins.log_in(await services.store.read(address_of), nonce)
+    await services.store.write(partial(links.confirm_wallet, wallet=wallet))
+    return login
+
+
+async def _is_signed_by_contract(
+    call: Call, wallet: bytes, digest: bytes, signature: bytes
+) -> bool:
+    services = call.services
+    if services.chain is None:
+        return False
+    account = await services.owners.account_of(wallet)
+    if await has_key(services.store, services.exchange.client, wallet, account):
+        return False
+    return await services.chain.is_valid_signature(wallet, digest, signature)
+
+
+@operations.post("/v1/operator/login", Access.PUBLIC)
+async def log_operator_in(call: Call, body: OperatorLogin) -> Session:
+    """Log the operator's browser in, with the token that `quorumbook web login` prints."""
+    _origin(call)
+    logins, origins = call.services.logins, call.services.settings.public_origins
+    if body.token.startswith(readers.PREFIX):
+        token, caller = await logins.log_reader_in(body.token, origins)
+    else:
+        token, caller = await logins.log_operator_in(body.token)
+    call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
+    return _shown(caller)
+
+
+@operations.post("/v1/logout", Access.PUBLIC)
+async def log_out(call: Call) -> Ended:
+    """Log a browser out."""
+    _origin(call)
+    caller = await call.services.logins.of_cookie(call.headers)
+    call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))
+    if caller.session:
+        await call.services.logins.log_out(caller)
+    return Ended()
+
+
+@operations.delete("/v1/forkast-login")
+async def revoke_forkast_login(call: Call) -> Ended:
+    """Revoke the wallet's logins of Forkast's client, with their tokens. Needs a wallet's login."""
+    require_wallet(call.caller)
+    await revoke_texts(call.services.permissions, call.caller.address)
+    return Ended()
+
+
+@operations.get("/v1/api-keys", Access.READ)
+async def list_keys(call: Call) -> Keys:
+    """List the API keys of the account.
+
+    Those of its approvals' subaccounts are listed with the approvals. A key with a budget sees
+    only itself.
+    """
+    caller, keys = call.caller, await call.services.logins.keys_of(call.account)
+    shown = [key for key in keys if not caller.slot or key.id == caller.key]
+    try:
+        uses = await call.services.store.read(partial(last_uses, [key.id for key in shown]))
+    except DatabaseError:  # The owner must still find a stolen key, to revoke it.
+        return Keys([_key_view(key, UNSET) for key in shown])
+    return Keys([_key_view(key, uses.get(key.id)) for key in shown])
+
+
+@operations.post("/v1/api-keys")
+async def create_key(call: Call, body: KeyRequest) -> NewKey:
+    """Create an API key. Needs a wallet's login."""
+    require_wallet(call.caller)
+    if not body.scopes:
+        raise invalid("scopes", "a key needs a scope: read, or read and trade")
+    if "\0" in body.label:  # PostgreSQL cannot store it.
+        raise invalid("label", "a label cannot contain the character U+0000")
+    try:
+        networks = read_networks(body.networks)
+    except ValueError as error:
+        raise invalid("networks", str(error)) from error
+    access = Access.TRADE if "trade" in body.scopes else Access.READ
+    account = (await approval_in(call, body.slot)).account if body.slot else call.account
+    terms = (body.label, access, networks, body.expires_at or 0, body.slot)
+    found, secret = await call.services.logins.create_key(
+        account, *terms, is_sealed=call.caller.is_sealed
+    )
+    return NewKey(_key_view(found, None), secret)
+
+
+@operations.delete("/v1/api-keys/{key}", Access.READ, takes_budget_keys=True)
+async def revoke_key(call: Call) -> Ended:
+    """Revoke an API key.
+
+    Every key may revoke itself. Within five seconds all processes refuse it and end its streams.
+    No rate limit applies, so whoever has stolen the key cannot prevent this. The approval of a slot
+    above 0 ends with its last key.
+    """
+    if call.caller.key != call.path["key"]:
+        require_wallet(call.caller)
+    name, logins = call.path["key"], call.services.logins
+    slot, account = slot_of(name), call.account
+    if slot and not call.caller.slot:
+        account = next(
+            (one.account for one in await approvals_of(call) if one.slot == slot), account
+        )
+    if not await logins.revoke_key(account, name):
+        raise not_found("API key")
+    if slot and all(one.slot != slot for one in await logins.keys_of(account)):
+        await end_slot(call, slot)
+    return Ended()
+
+
+def _origin(call: Call, allowed: frozenset[str] | None = None) -> str:
+    """Return the origin of the page that the caller has open. Raises Problem for another site's."""
+    allowed = allowed or call.services.settings.origins
+    given = call.headers.get(b"origin")
+    host = call.headers.get(b"host", b"").decode("latin-1").lower()
+    origin = given.decode("latin-1").lower() if given else ""
+    if not origin:
+        origin = next((one for one in allowed if one.partition("://")[2] == host), "")
+    if origin not in allowed:
+        raise Problem(
+            403, "origin_not_allowed", "this address is none of the server's: add it to `urls`"
+        )
+    return origin
+
+
+async def _chain_id(call: Call) -> int:
+    vault = await call.services.vault()
+    return vault.chain_id if vault else _DEFAULT_CHAIN
+
+
+def _cookie(call: Call, token: str, seconds: int) -> bytes:
+    secure = "; Secure" if _origin(call).startswith("https://") else ""
+    text = f"{COOKIE}={token}; Path=/; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}"
+    return text.encode("latin-1")
+
+
+def _shown(caller: Caller) -> Session:
+    scopes: list[SessionScope] = [*_SCOPES.get(caller.access, ())]
+    if caller.sees_everything:
+        scopes = ["reader" if caller.reader_key else "operator"]
+    return Session(
+        caller.account or None,
+        "0x" + caller.address.hex() if caller.address else None,
+        scopes,
+        caller.csrf_token or None,
+        caller.expires_at or None,
+    )
+
+
+def _key_view(key: ApiKey, last_used_at: int | UnsetType | None) -> KeyView:
+    return KeyView(
+        key.id,
+        key.label,
+        _SCOPES[Access(key.access)],
+        key.networks.split(),
+        key.created_at,
+        key.expires_at or None,
+        key.slot,
+        last_used_at,
+    )

@@ -1,0 +1,1 @@
+"""What a web process knows of the exchange: its state, history, chain and texts."""

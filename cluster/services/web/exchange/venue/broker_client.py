@@ -1,0 +1,33 @@
+"""The client with which a web process trades and asks for all its users."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+from nacl.signing import SigningKey
+
+from quorumbook.client import Client
+from quorumbook.client.streams.compared_fields import NAMES
+from quorumbook.client.streams.reader import Reader
+from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.cluster.services.web.transport.fairness.query_queue import QueryQueue
+
+
+class BrokerClient(Client):
+    """A client whose queries wait in a `QueryQueue`, and whose names two nodes confirm."""
+
+    def __init__(
+        self, nodes: KnownNodes, key: SigningKey, tls: Path | None, on_refusal: Callable[[], object]
+    ) -> None:
+        """`on_refusal` counts a query that has waited too long."""
+        super().__init__(nodes, key, tls=tls, two_nodes=NAMES)
+        self._reader.turns = QueryQueue(on_refusal)
+
+    @property
+    def reader(self) -> Reader:
+        """The connection for queries. It moves to the leader with the first linearizable one."""
+        return self._reader
+
+    @property
+    def acknowledged_index(self) -> int:
+        """The log index of the newest command that has its reply."""
+        return self._waiters.log_index

@@ -1,0 +1,1 @@
+"""The settings of a web process, and the files that hold them."""

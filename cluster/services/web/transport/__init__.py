@@ -1,0 +1,1 @@
+"""HTTP, WebSockets and each client's fair share of the process. It knows no route."""
