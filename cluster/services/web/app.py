@@ -82,7 +82,7 @@ from quorumbook.cluster.services.web.api.services import Services
 from quorumbook.cluster.services.web.api.serving.endpoint import Endpoint
 from quorumbook.cluster.services.web.api.serving.operations import Operation
 from quorumbook.cluster.services.web.api.serving.routing import Requests, fixed_first, routes_of
-from quorumbook.cluster.services.web.api.serving.shared_endpoint import SharedEndpoint, is_shared
+from quorumbook.cluster.services.web.api.serving.shared_endpoint import SharedEndpoint
 from quorumbook.cluster.services.web.settings.web_settings import origin_of
 from quorumbook.cluster.services.web.transport.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.transport.http.headers import combine
@@ -99,7 +99,6 @@ _TOPICS: Final = (
     *(access, breaks, catalogue_editing, development_wallet, operator, revenue, support, system),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
-_OF_VISITOR: Final = frozenset({("GET", "/v1/session"), ("GET", "/v1/access")})
 _SAFE: Final = {
     "X-Content-Type-Options": "nosniff",
     "Content-Security-Policy": "default-src 'none'; style-src 'self'",
@@ -143,9 +142,11 @@ def make_app(services: Services, pages: Path) -> Starlette:
 
 def fast_endpoints(services: Services) -> list[Endpoint]:
     """Return what the fast path serves: orders, and what each visitor asks for."""
-    writes = [one for one in orders.operations.all if one.method != "GET"]
-    reads = [one for one in OPERATIONS if is_shared(one) or (one.method, one.path) in _OF_VISITOR]
-    return [_endpoint(one, services) for one in (*writes, *reads)]
+    return [
+        _endpoint(operation, services)
+        for operation in OPERATIONS
+        if operation.fast_path or operation.cache
+    ]
 
 
 def cancel_requests() -> Requests:
@@ -155,7 +156,7 @@ def cancel_requests() -> Requests:
 
 
 def _endpoint(operation: Operation, services: Services) -> Endpoint:
-    return (SharedEndpoint if is_shared(operation) else Endpoint)(operation, services)
+    return (SharedEndpoint if operation.cache else Endpoint)(operation, services)
 
 
 def _fixed(path: str, plain: bytes, kind: str) -> Route:
@@ -188,7 +189,8 @@ def _document(currency: str) -> dict[str, Any]:
     if not currency:
         return make_document(OPERATIONS, installed_version())
     left_out = {money.operations.tag, development_wallet.operations.tag}
-    operations = [one for one in OPERATIONS if one.tag not in left_out]
+    served = [operation for operation in OPERATIONS if operation.for_play_money]
+    operations = [operation for operation in served if operation.tag not in left_out]
     return with_play_money(make_document(operations, installed_version()), currency)
 
 

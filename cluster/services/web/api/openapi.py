@@ -8,7 +8,7 @@ import msgspec
 
 from quorumbook.cluster.services.web.api.routes.account import Balances
 from quorumbook.cluster.services.web.api.serving.operations import Access, Operation, Weight
-from quorumbook.cluster.services.web.api.serving.shared_endpoint import AgeQuery, is_shared
+from quorumbook.cluster.services.web.api.serving.shared_endpoint import AgeQuery
 from quorumbook.cluster.services.web.api.stream.messages import MESSAGES, ErrorMessage
 from quorumbook.cluster.services.web.api.stream.order_messages import COMMANDS
 from quorumbook.cluster.services.web.transport.http.problems import ProblemAnswer
@@ -121,7 +121,7 @@ def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:
     ]
     if one.query is not None:
         parameters += _query_parameters(one.query, schemas)
-    if is_shared(one):
+    if one.cache:
         parameters += _query_parameters(AgeQuery, schemas)
     if one.weight is not Weight.READ and one.access is not Access.PUBLIC:
         parameters.append(_KEY)

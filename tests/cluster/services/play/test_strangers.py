@@ -11,15 +11,25 @@ from websockets.sync.client import ClientConnection, connect
 
 from quorumbook.cluster.runtime.catalogue.moderation_tables import set_role
 from quorumbook.cluster.services.web.app import OPERATIONS
-from quorumbook.cluster.services.web.users.members.privacy import FOR_STRANGERS
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.moderators import tables_of
 from tests.support.web.play_exchange import PlayExchange, await_grant, play_exchange
+from tests.support.web.web_process import OtherWeb, at
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 QUESTION = "Will it snow on Friday?"
 PICTURE = Path(__file__).parents[4] / "cluster/web/page/src/pictures/icon-192.png"
+NEW_ROUTES = """
+from quorumbook.cluster.services.web.api.routes.system import operations
+
+@operations.get("/v1/new")
+@operations.get("/v1/new-for-members", for_play_money=True)
+@operations.get("/v1/new-for-all", for_play_money=True, for_strangers=True)
+async def get_new(call) -> int:
+    "Get a number."
+    return 1
+"""
 
 
 @pytest.fixture(scope="module")
@@ -58,13 +68,29 @@ def answer_to(stream: ClientConnection, **request: object) -> dict[str, object]:
 @pytest.mark.usefixtures("member")
 def test_every_read_but_those_for_joining_is_closed(shared: PlayExchange) -> None:
     """Anybody can log in with a new wallet, so a login is not enough."""
-    paths = {operation.path for operation in OPERATIONS if operation.method == "GET"}
+    reads = [operation for operation in OPERATIONS if operation.method == "GET"]
+    paths = {operation.path for operation in reads if not operation.for_strangers}
     for stranger in (Browser(shared.url), shared.visitor()):
-        for path in sorted(paths - FOR_STRANGERS):
+        for path in sorted(paths):
             answer = stranger("GET", re.sub(r"\{.+?\}", "1", path))
             assert answer.json["code"] in {"members_only", "login_required", "scope_missing"}, path
         preview = {"market": 1, "side": "buy", "outcome": "yes", "price": "0.9", "shares": "1"}
         assert stranger("POST", "/v1/orders/preview", preview).json["code"] == "members_only"
+
+
+def test_new_route_is_closed_unless_it_says_otherwise(
+    shared: PlayExchange, member: Browser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "sitecustomize.py").write_text(NEW_ROUTES)
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path), prepend=":")
+    web = OtherWeb(shared.terminal.data, tmp_path / "web")
+    with web.running():
+        known, stranger = at(web.url, member), Browser(web.url)
+
+        assert known("GET", "/v1/new").json["code"] == "play_money"
+        assert known("GET", "/v1/new-for-members").json == 1
+        assert stranger("GET", "/v1/new-for-members").json["code"] == "members_only"
+        assert stranger("GET", "/v1/new-for-all").json == 1
 
 
 def test_no_cache_gives_a_members_answer_to_a_stranger(

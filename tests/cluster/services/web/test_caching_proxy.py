@@ -16,7 +16,6 @@ import pytest
 from playwright.sync_api import Browser as Chromium
 from playwright.sync_api import expect
 
-from quorumbook.cluster.services.web.api.serving.shared_endpoint import SHARED_PATHS, is_shared
 from quorumbook.cluster.services.web.app import OPERATIONS
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_page import PATIENCE_MS, chromium, offer
@@ -40,12 +39,6 @@ def proxy(venue: Venue, tmp_path: Path) -> Iterator[str]:
         pytest.skip("apt install nginx")
     with caching_proxy(tmp_path, [venue.url.removeprefix("http://")]) as port:
         yield f"http://127.0.0.1:{port}"
-
-
-def test_every_shared_path_is_an_operation_that_knows_no_caller() -> None:
-    assert {one.path for one in OPERATIONS if is_shared(one) and not one.knows_caller} == (
-        SHARED_PATHS
-    )
 
 
 def test_public_answer_is_compressed_and_validated(venue: Venue) -> None:
@@ -155,7 +148,7 @@ def test_proxy_keeps_no_private_answer_and_no_error(
 ) -> None:
     alice = venue.trader()
     callers = [at(proxy, alice), at(proxy, new_program(alice)), Browser(proxy)]
-    reads = [one.path for one in OPERATIONS if one.method == "GET" and not is_shared(one)]
+    reads = [one.path for one in OPERATIONS if one.method == "GET" and not one.cache]
     paths = [re.sub(r"\{.*?\}", "1", one) for one in reads]
     paths += ["/v1/markets/999999", "/polymarket/data/orders", "/forkast/v1/user/profile"]
     assert {"/v1/session", "/v1/balances", "/v1/access"} < set(paths)

@@ -59,7 +59,7 @@ class InvitationCode(msgspec.Struct, forbid_unknown_fields=True):
     invitation: Annotated[str, Meta(max_length=500)]
 
 
-@operations.put("/v1/moderation/joining")
+@operations.put("/v1/moderation/joining", for_play_money=True)
 async def change_joining(call: Call, body: Joining) -> Joining:
     """Change who may join. Needs a founder."""
     by = await require_founder(call)
@@ -75,7 +75,7 @@ async def change_joining(call: Call, body: Joining) -> Joining:
     return body
 
 
-@operations.post("/v1/moderation/invitations")
+@operations.post("/v1/moderation/invitations", for_play_money=True)
 async def create_invitation(call: Call, query: InvitationQuery) -> NewLink:
     """Make a link with which one person can join, within a week."""
     by, expires_at = await require_moderator(call), now_ms() + _INVITATION_MS
@@ -93,7 +93,7 @@ async def create_invitation(call: Call, query: InvitationQuery) -> NewLink:
     return NewLink(f"/?invitation={await call.services.play.write(add)}", expires_at)
 
 
-@operations.get("/v1/moderation/invitations", Access.TRADE)
+@operations.get("/v1/moderation/invitations", Access.TRADE, for_play_money=True)
 async def list_invitations(call: Call, query: PageQuery) -> Page[InvitationView]:
     """List the invitations that still work.
 
@@ -113,7 +113,7 @@ async def list_invitations(call: Call, query: PageQuery) -> Page[InvitationView]
     return Page(views, str(offset + query.limit) if len(found) > query.limit else None)
 
 
-@operations.post("/v1/moderation/invitations/revoke")
+@operations.post("/v1/moderation/invitations/revoke", for_play_money=True)
 async def revoke_invitation(call: Call, body: InvitationCode) -> Ended:
     """Revoke an invitation.
 

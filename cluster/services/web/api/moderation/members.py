@@ -81,7 +81,7 @@ class NewSeason(msgspec.Struct, forbid_unknown_fields=True):
     top_up: bool = False
 
 
-@operations.get("/v1/moderation/members", Access.TRADE)
+@operations.get("/v1/moderation/members", Access.TRADE, for_play_money=True)
 async def list_members(call: Call, query: MembersQuery) -> Page[MemberView]:
     """List the members, the newest first."""
     await require_moderator(call)
@@ -91,7 +91,7 @@ async def list_members(call: Call, query: MembersQuery) -> Page[MemberView]:
     return paginate(found, query, lambda one: one.account, _view)
 
 
-@operations.get("/v1/moderation/partners", Access.TRADE)
+@operations.get("/v1/moderation/partners", Access.TRADE, for_play_money=True)
 async def list_trading_partners(call: Call, query: MembersQuery) -> TradingPartners:
     """List with whom the members of a page trade most."""
     shown = [one.account for one in (await list_members(call, query)).data]
@@ -104,7 +104,7 @@ async def list_trading_partners(call: Call, query: MembersQuery) -> TradingPartn
     )
 
 
-@operations.post("/v1/moderation/members/{account:int}")
+@operations.post("/v1/moderation/members/{account:int}", for_play_money=True)
 async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
     """Ban a member, give play money, or appoint a moderator.
 
@@ -128,7 +128,7 @@ async def change_member(call: Call, body: MemberChange) -> ModerationRequest:
     return await outcome_of(call, request.id)
 
 
-@operations.post("/v1/moderation/requests/{id}/take-back")
+@operations.post("/v1/moderation/requests/{id}/take-back", for_play_money=True)
 async def take_gift_back(call: Call) -> ModerationRequest:
     """Take a gift back. The member's orders are cancelled if the free cash is not enough."""
     by = await require_moderator(call)
@@ -138,7 +138,7 @@ async def take_gift_back(call: Call) -> ModerationRequest:
     return await outcome_of(call, request.id)
 
 
-@operations.post("/v1/moderation/members/{account:int}/recovery")
+@operations.post("/v1/moderation/members/{account:int}/recovery", for_play_money=True)
 async def create_recovery_link(call: Call) -> NewLink:
     """Make a link for a member who has lost a device. Needs a founder.
 
@@ -149,7 +149,7 @@ async def create_recovery_link(call: Call) -> NewLink:
     return NewLink(*await call.services.play.write(add))
 
 
-@operations.post("/v1/moderation/seasons")
+@operations.post("/v1/moderation/seasons", for_play_money=True)
 async def begin_season(call: Call, body: NewSeason) -> ModerationRequest:
     """Begin a leaderboard season, and end the last. Needs a founder."""
     by = await require_founder(call)

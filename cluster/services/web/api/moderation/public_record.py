@@ -27,7 +27,7 @@ from quorumbook.cluster.services.web.api.moderation.requests import (
 )
 from quorumbook.cluster.services.web.api.routes.play import require_play_money
 from quorumbook.cluster.services.web.api.services import Services
-from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Access, Cache, Call, Operations
 from quorumbook.cluster.services.web.transport.fairness.long_work import parts_of
 from quorumbook.cluster.services.web.transport.http.lists import Page
 from quorumbook.cluster.services.web.users.members.bettors import count_bettors
@@ -133,7 +133,7 @@ class Ban(msgspec.Struct, frozen=True):
     action: Literal["ban", "unban"]
 
 
-@operations.get("/v1/play/questions")
+@operations.get("/v1/play/questions", for_play_money=True, cache=Cache())
 async def list_question_people(call: Call, query: QuestionsQuery) -> Page[QuestionPeople]:
     """List who asked some questions, and how many members have bet on each."""
     services, numbers = call.services, sorted({*map(int, query.events.split(","))})
@@ -147,7 +147,7 @@ async def list_question_people(call: Call, query: QuestionsQuery) -> Page[Questi
     return Page(found)
 
 
-@operations.get("/v1/play/questions/{event}/history")
+@operations.get("/v1/play/questions/{event}/history", for_play_money=True, cache=Cache())
 async def list_question_history(call: Call, query: RecordQuery) -> Page[QuestionAction]:
     """List what moderators did to a question, the newest first.
 
@@ -178,7 +178,7 @@ async def list_question_history(call: Call, query: RecordQuery) -> Page[Question
     return await services.store.read(read)
 
 
-@operations.get("/v1/play/moderators", Access.READ)
+@operations.get("/v1/play/moderators", Access.READ, for_play_money=True)
 async def list_moderators(call: Call) -> Page[Moderator]:
     """List who moderates.
 
@@ -200,7 +200,7 @@ async def list_moderators(call: Call) -> Page[Moderator]:
     return Page(sorted(found, key=lambda one: (one.role != "founder", one.account)))
 
 
-@operations.get("/v1/play/bans", Access.READ)
+@operations.get("/v1/play/bans", Access.READ, for_play_money=True)
 async def list_bans(call: Call, query: RecordQuery) -> Page[Ban]:
     """List bans, and their ends.
 
@@ -227,7 +227,7 @@ async def list_bans(call: Call, query: RecordQuery) -> Page[Ban]:
     return await call.services.store.read(read)
 
 
-@operations.get("/v1/play/gifts", Access.READ)
+@operations.get("/v1/play/gifts", Access.READ, for_play_money=True)
 async def list_gifts(call: Call, query: RecordQuery) -> Page[Gift]:
     """List the play money that moderators have given to members, the newest first."""
     await _require_member(call)

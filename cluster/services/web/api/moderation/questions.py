@@ -47,7 +47,7 @@ class StoredPicture(msgspec.Struct, frozen=True):
     picture: str
 
 
-@operations.post("/v1/moderation/questions")
+@operations.post("/v1/moderation/questions", for_play_money=True)
 async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
     """Ask a question. Once it is done, its `subject` names the new event."""
     await require_moderator(call)
@@ -66,7 +66,7 @@ async def ask_question(call: Call, body: NewQuestion) -> ModerationRequest:
     return await submit(call, "ask", "", {"body": msgspec.to_builtins(body)})
 
 
-@operations.post(f"{_ONE}/edit")
+@operations.post(f"{_ONE}/edit", for_play_money=True)
 async def edit_question(call: Call, body: QuestionEdit) -> ModerationRequest:
     """Change a question's texts, picture or closing time. Its history shows the change."""
     await require_moderator(call)
@@ -74,31 +74,31 @@ async def edit_question(call: Call, body: QuestionEdit) -> ModerationRequest:
     return await _submit(call, "edit", body)
 
 
-@operations.post(f"{_ONE}/close")
+@operations.post(f"{_ONE}/close", for_play_money=True)
 async def close_question(call: Call, body: QuestionPart) -> ModerationRequest:
     """End betting permanently."""
     return await _submit(call, "close", body)
 
 
-@operations.post(f"{_ONE}/resolve")
+@operations.post(f"{_ONE}/resolve", for_play_money=True)
 async def resolve_question(call: Call, body: QuestionResult) -> ModerationRequest:
     """End betting, and propose the result. It is paid after the challenge window."""
     return await _submit(call, "resolve", body)
 
 
-@operations.post(f"{_ONE}/correct")
+@operations.post(f"{_ONE}/correct", for_play_money=True)
 async def correct_question(call: Call, body: QuestionResult) -> ModerationRequest:
     """Replace a result that is not paid yet. The challenge window starts again."""
     return await _submit(call, "correct", body)
 
 
-@operations.post(f"{_ONE}/cancel")
+@operations.post(f"{_ONE}/cancel", for_play_money=True)
 async def cancel_question(call: Call, body: QuestionPart) -> ModerationRequest:
     """Cancel a question, also a paid one. The request waits until all bets are refunded."""
     return await _submit(call, "cancel", body)
 
 
-@operations.post("/v1/moderation/pictures")
+@operations.post("/v1/moderation/pictures", for_play_money=True)
 async def store_picture(call: Call, body: NewPicture) -> StoredPicture:
     """Store a small copy of a picture, without its metadata."""
     await require_moderator(call)

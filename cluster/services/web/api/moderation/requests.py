@@ -102,7 +102,7 @@ class SubjectQuery(msgspec.Struct):
     limit: Annotated[int, Meta(ge=1, le=_SHOWN)] = _SHOWN
 
 
-@operations.get("/v1/moderation", Access.READ)
+@operations.get("/v1/moderation", Access.READ, for_play_money=True)
 async def get_own_role(call: Call) -> OwnRole:
     """Get whether this login may moderate. Needs play money."""
     await require_play_money(call.services)
@@ -114,7 +114,7 @@ async def get_own_role(call: Call) -> OwnRole:
     return OwnRole("member" if role == "member" or await is_stopped(call) else role)
 
 
-@operations.get("/v1/moderation/requests", Access.TRADE)
+@operations.get("/v1/moderation/requests", Access.TRADE, for_play_money=True)
 async def list_moderation_requests(call: Call, query: SubjectQuery) -> ModerationRequests:
     """List who did what, the newest first."""
     await require_moderator(call)
@@ -138,7 +138,7 @@ async def list_moderation_requests(call: Call, query: SubjectQuery) -> Moderatio
     return await services.store.read(read)
 
 
-@operations.get("/v1/moderation/requests/{id}", Access.TRADE)
+@operations.get("/v1/moderation/requests/{id}", Access.TRADE, for_play_money=True)
 async def get_moderation_request(call: Call) -> ModerationRequest:
     """Get an action, to learn whether it still waits."""
     await require_moderator(call)

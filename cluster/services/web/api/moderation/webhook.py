@@ -30,7 +30,7 @@ class WebhookView(msgspec.Struct, frozen=True):
     trouble: str = ""
 
 
-@operations.get("/v1/moderation/webhook", Access.TRADE)
+@operations.get("/v1/moderation/webhook", Access.TRADE, for_play_money=True)
 async def get_webhook(call: Call) -> WebhookView:
     """Get the state of the webhook. Only for a founder."""
     await require_founder(call)
@@ -38,7 +38,7 @@ async def get_webhook(call: Call) -> WebhookView:
     return WebhookView(found.host, found.trouble) if found else WebhookView()
 
 
-@operations.put("/v1/moderation/webhook")
+@operations.put("/v1/moderation/webhook", for_play_money=True)
 async def change_webhook(call: Call, body: WebhookRequest) -> WebhookView:
     """Post new questions and results to a channel. Only for a founder."""
     who, url = await require_founder(call), body.url.strip()

@@ -24,6 +24,7 @@ from quorumbook.cluster.services.web.api.parlays.sending import (
 from quorumbook.cluster.services.web.api.routes.order_checks import PlacedQuery
 from quorumbook.cluster.services.web.api.serving.operations import (
     Access,
+    Cache,
     Call,
     Kind,
     Operations,
@@ -56,7 +57,7 @@ class PastParlaysQuery(msgspec.Struct, frozen=True):
     limit: Annotated[int, Meta(ge=1, le=LIMIT_MAX)] = LIMIT_DEFAULT
 
 
-@operations.get("/v1/parlay-legs")
+@operations.get("/v1/parlay-legs", for_play_money=True, cache=Cache(for_trading=True))
 async def list_parlay_legs(call: Call) -> views.LegsOnOffer:
     """List the outcomes that parlays can have now, with their prices.
 
@@ -76,7 +77,9 @@ async def list_parlay_legs(call: Call) -> views.LegsOnOffer:
     return views.LegsOnOffer(shown, prices.LEGS_MOST, *limits)
 
 
-@operations.post("/v1/parlays/preview", Access.PUBLIC, Weight.READ, knows_caller=True)
+@operations.post(
+    "/v1/parlays/preview", Access.PUBLIC, Weight.READ, knows_caller=True, for_play_money=True
+)
 async def preview_parlay(call: Call, body: views.ParlayChoice) -> views.ParlayPreview:
     """Price a parlay.
 
@@ -88,7 +91,7 @@ async def preview_parlay(call: Call, body: views.ParlayChoice) -> views.ParlayPr
         return views.preview_of(await _quote(call, legs, stake, to_send=False), body.legs)
 
 
-@operations.post("/v1/parlays", kind=Kind.ORDER)
+@operations.post("/v1/parlays", kind=Kind.ORDER, for_play_money=True)
 async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTrade:
     """Place a parlay.
 
@@ -118,7 +121,7 @@ async def place_parlay(call: Call, body: views.ParlayRequest) -> views.ParlayTra
     return await send_once(call, HouseOrder(action, prepare, markets, is_like))
 
 
-@operations.post("/v1/parlays/{parlay:int}/cash-out", kind=Kind.ORDER)
+@operations.post("/v1/parlays/{parlay:int}/cash-out", kind=Kind.ORDER, for_play_money=True)
 async def cash_out_parlay(call: Call, body: views.CashOutRequest) -> views.ParlayTrade:
     """Sell an open parlay back to the house, for its present offer.
 
@@ -146,7 +149,7 @@ async def cash_out_parlay(call: Call, body: views.CashOutRequest) -> views.Parla
     return await send_once(call, HouseOrder(f"cash out parlay {number}", prepare, markets, is_like))
 
 
-@operations.get("/v1/parlays", Access.READ)
+@operations.get("/v1/parlays", Access.READ, for_play_money=True)
 async def list_parlays(call: Call, query: PageQuery) -> Page[views.Parlay]:
     """List the account's open parlays, the newest first, with the house's offer for each."""
     found = await call.services.exchange.client.queries.parlays(call.account)
@@ -157,7 +160,7 @@ async def list_parlays(call: Call, query: PageQuery) -> Page[views.Parlay]:
     return paginate(own[::-1], query, lambda one: one.parlay, partial(views.open_parlay, offer))
 
 
-@operations.get("/v1/past-parlays", Access.READ)
+@operations.get("/v1/past-parlays", Access.READ, for_play_money=True)
 async def list_past_parlays(call: Call, query: PastParlaysQuery) -> Page[views.Parlay]:
     """List the account's parlays, ended ones too, the newest first. None has a `cash_out` here."""
     await call.services.history_lag.require_account(call.account)
@@ -167,7 +170,7 @@ async def list_past_parlays(call: Call, query: PastParlaysQuery) -> Page[views.P
     return Page(await map_in_parts(views.past_parlay, page.items), page.cursor or None)
 
 
-@operations.get("/v1/placed-parlay", Access.READ)
+@operations.get("/v1/placed-parlay", Access.READ, for_play_money=True, skips_queue=True)
 async def get_placed_parlay(call: Call, query: PlacedQuery) -> views.ParlayTrade:
     """Get the answer to a parlay or a cash-out by its Idempotency-Key, without sending it again.
 

@@ -45,7 +45,9 @@ class TermsVersion(msgspec.Struct, forbid_unknown_fields=True):
     version: str
 
 
-@operations.get("/v1/access", knows_caller=True)
+@operations.get(
+    "/v1/access", knows_caller=True, for_strangers=True, for_play_money=True, fast_path=True
+)
 async def get_access(call: Call) -> Standing:
     """Get whether the caller may buy and deposit."""
     admission = call.services.admission
@@ -59,7 +61,7 @@ async def get_access(call: Call) -> Standing:
     return Standing(refusal.code, refusal.message, country)
 
 
-@operations.get("/v1/terms", knows_caller=True)
+@operations.get("/v1/terms", knows_caller=True, for_strangers=True, for_play_money=True)
 async def get_terms(call: Call) -> TermsOfUse:
     """Get the exchange's terms. An exchange without terms answers 404."""
     terms, wallet = _terms(call), await call.services.admission.wallet_of(call.caller)
@@ -67,7 +69,7 @@ async def get_terms(call: Call) -> TermsOfUse:
     return TermsOfUse(terms.version, terms.text, accepted_at or None)
 
 
-@operations.post("/v1/terms")
+@operations.post("/v1/terms", for_strangers=True, for_play_money=True)
 async def accept_terms(call: Call, body: TermsVersion) -> TermsOfUse:
     """Accept the terms, for the wallet with all its keys, subaccounts and agents.
 

@@ -108,7 +108,7 @@ async def is_agent(services: Services, account: int, *, has_budget: bool) -> boo
     return bool(family) and family[0].owner > 0
 
 
-@operations.get("/v1/balances", Access.READ)
+@operations.get("/v1/balances", Access.READ, for_play_money=True)
 async def get_balances(call: Call) -> Balances:
     """Get the cash of the account."""
     balances = await read_balances(call.services, call.account, linearizable=True)
@@ -116,7 +116,7 @@ async def get_balances(call: Call) -> Balances:
     return msgspec.structs.replace(balances, play_currency=name or None)
 
 
-@operations.get("/v1/positions", Access.READ)
+@operations.get("/v1/positions", Access.READ, for_play_money=True)
 async def list_positions(call: Call) -> Positions:
     """List the shares that the account holds."""
     return Positions(await read_positions(call))

@@ -94,7 +94,7 @@ class Activity(msgspec.Struct, frozen=True):
     agent: AgentName | None = None
 
 
-@operations.get("/v1/activity", Access.READ)
+@operations.get("/v1/activity", Access.READ, for_play_money=True)
 async def list_activity(call: Call, query: ActivityQuery) -> Page[Activity]:
     """List what has happened to the account.
 

@@ -95,7 +95,7 @@ class RefusedAttempts(msgspec.Struct, frozen=True):
     data: list[RefusedAttempt]
 
 
-@operations.get("/v1/approvals", Access.READ)
+@operations.get("/v1/approvals", Access.READ, for_play_money=True)
 async def list_approvals(call: Call) -> Approvals:
     """List the approvals of the account. A key with a budget of its own sees only that one."""
     found, is_protected = await asyncio.gather(approvals_of(call), _is_protected(call))
@@ -103,7 +103,7 @@ async def list_approvals(call: Call) -> Approvals:
     return Approvals(available=True, required=is_protected, data=views)
 
 
-@operations.post("/v1/approvals/prepare", Access.READ, Weight.READ)
+@operations.post("/v1/approvals/prepare", Access.READ, Weight.READ, for_play_money=True)
 async def prepare_approval(call: Call, body: ApprovalRequest) -> PreparedApproval:
     """Prepare an approval, for the wallet to sign. It replaces the one in its slot."""
     if body.deposit is not None:  # Selling and withdrawing may need any other approval.
@@ -129,7 +129,7 @@ async def prepare_approval(call: Call, body: ApprovalRequest) -> PreparedApprova
     )
 
 
-@operations.post("/v1/approvals")
+@operations.post("/v1/approvals", for_play_money=True)
 async def submit_approval(call: Call, body: SignedApproval) -> Approval:
     """Submit an approval. It counts once, however often it is sent.
 
@@ -156,14 +156,14 @@ async def submit_approval(call: Call, body: SignedApproval) -> Approval:
     return await _view_of_slot(call, approval.slot)
 
 
-@operations.patch("/v1/approvals/{slot:int}")
+@operations.patch("/v1/approvals/{slot:int}", for_play_money=True)
 async def tighten_approval(call: Call, body: Tightening) -> Approval:
     """Lower the limits of an approval. This needs no signature. Needs a wallet's login."""
     require_wallet(call.caller)
     return await _tighten(call, call.path["slot"], body)
 
 
-@operations.delete("/v1/approvals/{slot:int}")
+@operations.delete("/v1/approvals/{slot:int}", for_play_money=True)
 async def end_approval(call: Call) -> Approval:
     """End an approval. Needs a wallet's login.
 
@@ -181,20 +181,20 @@ async def end_approval(call: Call) -> Approval:
     return await _view_of_slot(call, slot)
 
 
-@operations.get("/v1/approvals/{slot:int}/refusals", Access.READ)
+@operations.get("/v1/approvals/{slot:int}/refusals", Access.READ, for_play_money=True)
 async def list_refusals(call: Call) -> RefusedAttempts:
     """List what the API keys of a slot above 0 have tried in vain, previews included."""
     found = await approval_in(call, call.path["slot"])
     return RefusedAttempts(await call.services.refusals.of(found.account, found.slot))
 
 
-@operations.get("/v1/budget", Access.READ)
+@operations.get("/v1/budget", Access.READ, for_play_money=True)
 async def get_budget(call: Call) -> Approval:
     """Get the approval under which the caller trades, with what remains of its budget."""
     return await _view_of_slot(call, call.caller.slot)
 
 
-@operations.patch("/v1/budget", takes_budget_keys=True)
+@operations.patch("/v1/budget", takes_budget_keys=True, for_play_money=True)
 async def tighten_budget(call: Call, body: Tightening) -> Approval:
     """Lower the limits under which the caller trades. Only the wallet can raise them again."""
     return await _tighten(call, call.caller.slot, body)

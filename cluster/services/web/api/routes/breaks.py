@@ -29,14 +29,14 @@ class Break(msgspec.Struct, frozen=True):
     ends_at: int | None
 
 
-@operations.get("/v1/break", Access.READ)
+@operations.get("/v1/break", Access.READ, for_play_money=True)
 async def get_break(call: Call) -> Break:
     """Get when the wallet's break ends."""
     admission = call.services.admission
     return Break(await admission.breaks.end_of(await admission.wallet_of(call.caller)) or None)
 
 
-@operations.put("/v1/break")
+@operations.put("/v1/break", for_play_money=True)
 async def take_break(call: Call, body: NewBreak) -> Break:
     """Take a break, or extend it. Nobody can shorten it. Needs a wallet's login.
 

@@ -41,7 +41,7 @@ class Written(msgspec.Struct, frozen=True):
     picture: str
 
 
-@operations.put("/v1/operator/catalogue/{kind}/{number:int}", Access.OPERATOR)
+@operations.put("/v1/operator/catalogue/{kind}/{number:int}", Access.OPERATOR, for_play_money=True)
 async def write_catalogue(call: Call, body: Entry) -> Written:
     """Describe an event or a market. `kind` is `event` or `market`."""
     services, number = call.services, call.path["number"]

@@ -48,7 +48,7 @@ class WalletAnswer(msgspec.Struct, frozen=True):
     result: Any
 
 
-@operations.post("/v1/test-wallet", Access.PUBLIC, Weight.READ)
+@operations.post("/v1/test-wallet", Access.PUBLIC, Weight.READ, for_play_money=True)
 async def use_test_wallet(call: Call, body: WalletRequest) -> WalletAnswer:
     """Use a wallet for tests, as in EIP-1193. Only on a development chain.
 

@@ -40,7 +40,7 @@ class LinkOffer(msgspec.Struct, frozen=True):
     name: str | None
 
 
-@operations.post("/v1/play/links")
+@operations.post("/v1/play/links", for_play_money=True)
 async def create_device_link(call: Call) -> NewLink:
     """Make a link that adds a device to the account. Needs a wallet's login, and play money.
 
@@ -54,7 +54,7 @@ async def create_device_link(call: Call) -> NewLink:
     return NewLink(*await call.services.play.write(add))
 
 
-@operations.post("/v1/play/links/check", Access.PUBLIC)
+@operations.post("/v1/play/links/check", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def check_link(call: Call, body: LinkToken) -> LinkOffer:
     """Get what a link does, without using it."""
     services = call.services

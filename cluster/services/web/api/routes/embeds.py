@@ -13,7 +13,7 @@ from quorumbook.cluster.services.web.api.routes.public import event_of_link, sho
 from quorumbook.cluster.services.web.api.routes.scores import Score, current_scores
 from quorumbook.cluster.services.web.api.routes.series import current_period
 from quorumbook.cluster.services.web.api.services import Services
-from quorumbook.cluster.services.web.api.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.transport.http.problems import not_found
 from quorumbook.cluster.services.web.views.cards import Card, CardMarket, card_of
@@ -43,7 +43,7 @@ class Embed(msgspec.Struct, frozen=True):
     """Of a match that has begun, until an hour after its end."""
 
 
-@operations.get("/v1/embeds/events/{event}")
+@operations.get("/v1/embeds/events/{event}", for_play_money=True, cache=Cache(is_embed=True))
 async def get_event_embed(call: Call, query: EmbedQuery) -> Embed:
     """Get an event for an embed. Blocked countries cannot.
 
@@ -53,7 +53,7 @@ async def get_event_embed(call: Call, query: EmbedQuery) -> Embed:
     return await _embed(call.services, number, query.market or 0)
 
 
-@operations.get("/v1/embeds/series/{name}")
+@operations.get("/v1/embeds/series/{name}", for_play_money=True, cache=Cache(is_embed=True))
 async def get_series_embed(call: Call, query: EmbedQuery) -> Embed:
     """Get the same for a series' current period."""
     number = await current_period(call.services, call.path["name"])

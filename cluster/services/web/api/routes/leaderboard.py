@@ -8,6 +8,7 @@ from msgspec import Meta
 from quorumbook.cluster.runtime.catalogue.seasons import Season, all_seasons
 from quorumbook.cluster.services.web.api.serving.operations import (
     Access,
+    Cache,
     Call,
     Operations,
     require_wallet,
@@ -49,7 +50,7 @@ class Appearance(msgspec.Struct, frozen=True):
     name: str | None
 
 
-@operations.get("/v1/leaderboard")
+@operations.get("/v1/leaderboard", for_play_money=True, cache=Cache())
 async def list_leaders(call: Call, query: LeadersQuery) -> Page[Leader]:
     """List the traders who have chosen to appear, the best first."""
     season = await _season(call, query.season) if query.season else None
@@ -72,14 +73,14 @@ async def _season(call: Call, number: int) -> Season:
     raise not_found("season")
 
 
-@operations.get("/v1/leaderboard/me", Access.READ)
+@operations.get("/v1/leaderboard/me", Access.READ, for_play_money=True)
 async def get_appearance(call: Call) -> Appearance:
     """Get the own name on the leaderboard. Needs a wallet's login."""
     require_wallet(call.caller)
     return Appearance(await call.services.leaderboard.name_of(call.caller.address))
 
 
-@operations.put("/v1/leaderboard/me")
+@operations.put("/v1/leaderboard/me", for_play_money=True)
 async def join_leaderboard(call: Call, body: ChosenName) -> Appearance:
     """Appear on the leaderboard, or change the name. Needs a wallet's login.
 
@@ -92,7 +93,7 @@ async def join_leaderboard(call: Call, body: ChosenName) -> Appearance:
     return Appearance(await call.services.leaderboard.join(call.caller.address, body.name))
 
 
-@operations.delete("/v1/leaderboard/me")
+@operations.delete("/v1/leaderboard/me", for_play_money=True)
 async def leave_leaderboard(call: Call) -> Appearance:
     """Leave the leaderboard, which deletes the name. Needs a wallet's login."""
     require_wallet(call.caller)
@@ -100,7 +101,7 @@ async def leave_leaderboard(call: Call) -> Appearance:
     return Appearance(None)
 
 
-@operations.post("/v1/operator/leaderboard/remove", Access.OPERATOR)
+@operations.post("/v1/operator/leaderboard/remove", Access.OPERATOR, for_play_money=True)
 async def remove_leader(call: Call, body: ChosenName) -> Appearance:
     """Take a name off the leaderboard."""
     await call.services.leaderboard.remove(name=body.name)

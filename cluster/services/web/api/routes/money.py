@@ -200,7 +200,7 @@ async def prepare_deposit(call: Call, body: AmountRequest) -> Transactions:
     )
 
 
-@operations.get("/v1/withdrawal-keys", Access.READ)
+@operations.get("/v1/withdrawal-keys", Access.READ, for_play_money=True)
 async def list_withdrawal_keys(call: Call) -> WithdrawalKeys:
     """List the keys that may withdraw from the account."""
     found = await call.services.exchange.client.queries.keys(call.account)
@@ -289,7 +289,7 @@ async def withdraw(call: Call, body: SignedWithdrawal) -> Withdrawn:
     return Withdrawn(reply.log_index, str(reply.result))
 
 
-@operations.get("/v1/withdrawals", Access.READ)
+@operations.get("/v1/withdrawals", Access.READ, for_play_money=True)
 async def list_withdrawals(call: Call) -> Withdrawals:
     """List withdrawals that are not paid yet, and those that were paid lately."""
     queue = await _at_vault(call)

@@ -119,7 +119,7 @@ class _Said(msgspec.Struct, frozen=True):
     has_vault: bool = False
 
 
-@operations.get("/v1/operator", Access.OPERATOR)
+@operations.get("/v1/operator", Access.OPERATOR, for_play_money=True)
 async def get_overview(call: Call) -> Overview:
     """Get how the exchange is. It takes a second, in which the nodes are measured."""
     services = call.services

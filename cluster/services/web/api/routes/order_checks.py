@@ -50,7 +50,7 @@ class PlacedQuery(msgspec.Struct, frozen=True, rename={"since": "from"}):
         return (self.since - _CLOCK_ERROR_MS) * MS
 
 
-@operations.get("/v1/pauses", knows_caller=True)
+@operations.get("/v1/pauses", knows_caller=True, for_play_money=True)
 async def list_pauses(call: Call, query: PausesQuery) -> PauseList:
     """List the pauses and kill switches of the exchange, of events and of markets.
 
@@ -84,7 +84,7 @@ async def _own_level(call: Call, market: int) -> Level | None:
     return _LEVELS.get(preview.code)
 
 
-@operations.get("/v1/placed-order", Access.READ)
+@operations.get("/v1/placed-order", Access.READ, for_play_money=True, skips_queue=True)
 async def get_placed_order(call: Call, query: PlacedQuery) -> Placed:
     """Get the first answer to an order by its Idempotency-Key, without sending the order again.
 

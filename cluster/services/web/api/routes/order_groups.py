@@ -38,14 +38,14 @@ class OrderGroup(msgspec.Struct, frozen=True):
     filled: str
 
 
-@operations.get("/v1/order-groups", Access.READ)
+@operations.get("/v1/order-groups", Access.READ, for_play_money=True)
 async def list_order_groups(call: Call) -> Page[OrderGroup]:
     """List the account's order groups."""
     found = await call.services.exchange.client.queries.order_groups(call.account)
     return Page([_shown(one) for one in found if one.state != OrderGroupState.DELETED])
 
 
-@operations.put("/v1/order-groups/{group:int}")
+@operations.put("/v1/order-groups/{group:int}", for_play_money=True)
 async def set_order_group(call: Call, body: GroupLimit) -> Done:
     """Create an order group, or change its limit.
 
@@ -60,7 +60,7 @@ async def set_order_group(call: Call, body: GroupLimit) -> Done:
     )
 
 
-@operations.delete("/v1/order-groups/{group:int}")
+@operations.delete("/v1/order-groups/{group:int}", for_play_money=True)
 async def delete_order_group(call: Call) -> Done:
     """Delete an order group, and cancel its orders."""
     return await _send(
@@ -68,7 +68,7 @@ async def delete_order_group(call: Call) -> Done:
     )
 
 
-@operations.post("/v1/order-groups/{group:int}/reset", shares_answer=True)
+@operations.post("/v1/order-groups/{group:int}/reset", shares_answer=True, for_play_money=True)
 async def reset_order_group(call: Call) -> Done:
     """Let an order group fill up to its limit again. Cancelled orders do not come back.
 
@@ -80,7 +80,12 @@ async def reset_order_group(call: Call) -> Done:
     )
 
 
-@operations.post("/v1/order-groups/{group:int}/trigger", weight=Weight.CANCEL, kind=Kind.CANCEL)
+@operations.post(
+    "/v1/order-groups/{group:int}/trigger",
+    weight=Weight.CANCEL,
+    kind=Kind.CANCEL,
+    for_play_money=True,
+)
 async def trigger_order_group(call: Call) -> Done:
     """Cancel the orders of a group. It takes no new ones until it is reset."""
     return await _send(

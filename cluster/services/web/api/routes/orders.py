@@ -132,7 +132,7 @@ class BatchCancelled(msgspec.Struct, frozen=True):
     results: list[Annotated[Any, _either("Done", "ProblemAnswer")]]
 
 
-@operations.post("/v1/orders", kind=Kind.ORDER)
+@operations.post("/v1/orders", kind=Kind.ORDER, for_play_money=True, fast_path=True)
 async def create_order(call: Call, body: OrderRequest) -> Placed:
     """Place an order.
 
@@ -155,7 +155,14 @@ async def create_order(call: Call, body: OrderRequest) -> Placed:
     return with_uuid(answer, body.client_order_id)
 
 
-@operations.post("/v1/orders/preview", Access.PUBLIC, Weight.READ, knows_caller=True)
+@operations.post(
+    "/v1/orders/preview",
+    Access.PUBLIC,
+    Weight.READ,
+    knows_caller=True,
+    for_play_money=True,
+    fast_path=True,
+)
 async def preview_order(call: Call, body: OrderRequest) -> Previewed:
     """Preview an order: what it would do now.
 
@@ -175,7 +182,7 @@ async def preview_order(call: Call, body: OrderRequest) -> Previewed:
     return shown
 
 
-@operations.get("/v1/orders", Access.READ)
+@operations.get("/v1/orders", Access.READ, for_play_money=True)
 async def list_orders(call: Call, query: OrdersQuery) -> Page[OpenOrder]:
     """List open orders, the newest first."""
     found, waiting = await newest_live_orders(
@@ -194,7 +201,7 @@ async def list_orders(call: Call, query: OrdersQuery) -> Page[OpenOrder]:
     )
 
 
-@operations.get("/v1/orders/by-client-id/{client_order_id}", Access.READ)
+@operations.get("/v1/orders/by-client-id/{client_order_id}", Access.READ, for_play_money=True)
 async def get_order_by_client_id(call: Call) -> OpenOrder:
     """Get an open order by the id that you gave it."""
     name = call.path["client_order_id"]
@@ -202,13 +209,19 @@ async def get_order_by_client_id(call: Call) -> OpenOrder:
     return with_uuid(_shown(*found), name)
 
 
-@operations.get("/v1/orders/{order_id:int}", Access.READ)
+@operations.get("/v1/orders/{order_id:int}", Access.READ, for_play_money=True)
 async def get_order(call: Call) -> OpenOrder:
     """Get an open order."""
     return _shown(*await live_order(_queries(call), call.account, call.path["order_id"]))
 
 
-@operations.patch("/v1/orders/{order_id:int}", shares_answer=True, kind=Kind.ORDER)
+@operations.patch(
+    "/v1/orders/{order_id:int}",
+    shares_answer=True,
+    kind=Kind.ORDER,
+    for_play_money=True,
+    fast_path=True,
+)
 async def change_order(call: Call, body: OrderChange) -> Placed:
     """Change the price or the total size of an open order.
 
@@ -227,7 +240,9 @@ async def change_order(call: Call, body: OrderChange) -> Placed:
     return await placed(feed, reply._replace(result=order_id), None)
 
 
-@operations.delete("/v1/orders/{order_id:int}", kind=Kind.CANCEL)
+@operations.delete(
+    "/v1/orders/{order_id:int}", kind=Kind.CANCEL, for_play_money=True, fast_path=True
+)
 async def cancel_order(call: Call, query: OneCancelQuery) -> Cancelled:
     """Cancel an order."""
     return await _cancel(
@@ -235,7 +250,12 @@ async def cancel_order(call: Call, query: OneCancelQuery) -> Cancelled:
     )
 
 
-@operations.delete("/v1/orders/by-client-id/{client_order_id}", kind=Kind.CANCEL)
+@operations.delete(
+    "/v1/orders/by-client-id/{client_order_id}",
+    kind=Kind.CANCEL,
+    for_play_money=True,
+    fast_path=True,
+)
 async def cancel_order_by_client_id(call: Call, query: OneCancelQuery) -> Cancelled:
     """Cancel an order by the id that you gave it."""
     name = client_id_in_path(call.path["client_order_id"])
@@ -260,7 +280,9 @@ async def _cancel(call: Call, order_id: int, name: int) -> Cancelled:
     return Cancelled(reply.log_index, waiting=1 if reply.is_waiting else msgspec.UNSET)
 
 
-@operations.delete("/v1/orders", shares_answer=True, kind=Kind.CANCEL)
+@operations.delete(
+    "/v1/orders", shares_answer=True, kind=Kind.CANCEL, for_play_money=True, fast_path=True
+)
 async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     """Cancel all orders, or all of a market or an event."""
     market, event = query.market or 0, query.event or 0
@@ -276,7 +298,7 @@ async def cancel_orders(call: Call, query: CancelQuery) -> CancelledAll:
     return CancelledAll(reply.log_index, reply.filled, waiting=waiting or msgspec.UNSET)
 
 
-@operations.post("/v1/orders/batch", kind=Kind.ORDER)
+@operations.post("/v1/orders/batch", kind=Kind.ORDER, for_play_money=True, fast_path=True)
 async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     """Place up to 100 orders.
 
@@ -308,7 +330,7 @@ async def place_orders(call: Call, body: Batch) -> BatchPlaced:
     )
 
 
-@operations.post("/v1/orders/joined", kind=Kind.ORDER)
+@operations.post("/v1/orders/joined", kind=Kind.ORDER, for_play_money=True, fast_path=True)
 async def place_joined_orders(call: Call, body: JoinedOrders) -> JoinedPlaced:
     """Place up to 100 orders, each with its own idempotency key.
 
@@ -318,7 +340,13 @@ async def place_joined_orders(call: Call, body: JoinedOrders) -> JoinedPlaced:
     return JoinedPlaced(await place_joined(call, body.orders))
 
 
-@operations.post("/v1/orders/batch-cancel", weight=Weight.CANCEL, kind=Kind.CANCEL)
+@operations.post(
+    "/v1/orders/batch-cancel",
+    weight=Weight.CANCEL,
+    kind=Kind.CANCEL,
+    for_play_money=True,
+    fast_path=True,
+)
 async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
     """Cancel up to 100 orders."""
     numbers = [read_id(one, "order_ids") for one in body.order_ids]

@@ -63,7 +63,7 @@ class PastBet(msgspec.Struct, frozen=True):
     stake: str | None = None
 
 
-@operations.get("/v1/past-bets", Access.READ)
+@operations.get("/v1/past-bets", Access.READ, for_play_money=True)
 async def list_past_bets(call: Call, query: PastBetsQuery) -> Page[PastBet]:
     """List the account's stake, payout and profit in some markets or parlays."""
     account, markets = call.account, [*map(int, query.markets.split(","))]
@@ -77,7 +77,7 @@ async def list_past_bets(call: Call, query: PastBetsQuery) -> Page[PastBet]:
     return Page(await call.services.past.ask(read))
 
 
-@operations.get("/v1/past-bets/markets", Access.READ)
+@operations.get("/v1/past-bets/markets", Access.READ, for_play_money=True)
 async def list_markets_of_bets(call: Call, query: BetMarketsQuery) -> Page[MarketView]:
     """List the markets of the account's bets.
 

@@ -51,7 +51,7 @@ class Quoted(NamedTuple):
     """The first interval that was left out to bound the work."""
 
 
-@operations.get("/v1/markets/{market}/past-book")
+@operations.get("/v1/markets/{market}/past-book", for_play_money=True)
 async def get_past_book(call: Call, query: PastBookQuery) -> PastBook:
     """Get the order book of a closed market at a past time, in YES prices."""
     services = call.services

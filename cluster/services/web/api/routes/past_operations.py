@@ -13,7 +13,7 @@ from quorumbook.client.history.candles import Chart
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import Candle, FillRecord
 from quorumbook.cluster.services.web.api.routes.past_books import BestPrices, read_best_prices
-from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Access, Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.transport.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.services.web.transport.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
@@ -162,7 +162,7 @@ class OwnFill(msgspec.Struct, frozen=True):
     time: int
 
 
-@operations.get("/v1/markets/{market}/candles")
+@operations.get("/v1/markets/{market}/candles", for_play_money=True, cache=Cache())
 async def get_candles(call: Call, query: MarketCandlesQuery) -> Candles:
     """Get candles of a market. An interval without a trade has the last price before it.
 
@@ -187,7 +187,7 @@ async def get_candles(call: Call, query: MarketCandlesQuery) -> Candles:
     return Candles(market, query.interval, earlier, prices, next_from)
 
 
-@operations.get("/v1/candles")
+@operations.get("/v1/candles", for_play_money=True, cache=Cache())
 async def list_candles(call: Call, query: ManyCandlesQuery) -> ManyCandles:
     """Get candles of up to 200 markets, for small charts."""
     markets = [int(one) for one in query.markets.split(",", MARKETS_MAX + 1)[: MARKETS_MAX + 1]]
@@ -197,7 +197,7 @@ async def list_candles(call: Call, query: ManyCandlesQuery) -> ManyCandles:
     return ManyCandles(query.interval, {str(number): one for number, one in found.items()})
 
 
-@operations.get("/v1/sparklines")
+@operations.get("/v1/sparklines", for_play_money=True, cache=Cache())
 async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
     """Get up to 50 prices of each market, from its first trade or for its last 30 days."""
     markets = {int(one) for one in query.markets.split(",")}
@@ -208,7 +208,7 @@ async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
     return Sparklines(found)
 
 
-@operations.get("/v1/profit", Access.READ)
+@operations.get("/v1/profit", Access.READ, for_play_money=True)
 async def get_profit(call: Call, query: ProfitQuery) -> Profit:
     """Get the account's realized profit, and how it came about."""
     await call.services.history_lag.require_account(call.account)
@@ -219,7 +219,7 @@ async def get_profit(call: Call, query: ProfitQuery) -> Profit:
     return Profit(money_text(course[-1][1] if course else 0), points)
 
 
-@operations.get("/v1/fills", Access.READ)
+@operations.get("/v1/fills", Access.READ, for_play_money=True)
 async def list_fills(call: Call, query: PastQuery) -> Page[OwnFill]:
     """List the account's fills, the newest first.
 

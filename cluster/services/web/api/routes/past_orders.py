@@ -64,7 +64,7 @@ class RecordedOrder(msgspec.Struct, frozen=True):
     changed_at: int
 
 
-@operations.get("/v1/past-orders", Access.READ)
+@operations.get("/v1/past-orders", Access.READ, for_play_money=True)
 async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedOrder]:
     """List the account's orders, closed ones too, the newest first."""
     since_ns, until_ns = query.period()
@@ -86,7 +86,7 @@ async def list_past_orders(call: Call, query: PastOrdersQuery) -> Page[RecordedO
     return Page([recorded_order(one) for one in page.items], page.cursor or None)
 
 
-@operations.get("/v1/past-orders/by-client-id/{client_order_id}", Access.READ)
+@operations.get("/v1/past-orders/by-client-id/{client_order_id}", Access.READ, for_play_money=True)
 async def get_past_order_by_client_id(call: Call) -> RecordedOrder:
     """Get an order by the id that you gave it, also after it has closed.
 
@@ -98,7 +98,7 @@ async def get_past_order_by_client_id(call: Call) -> RecordedOrder:
     return with_uuid(found, name)
 
 
-@operations.get("/v1/past-orders/{order_id:int}", Access.READ)
+@operations.get("/v1/past-orders/{order_id:int}", Access.READ, for_play_money=True)
 async def get_past_order(call: Call) -> RecordedOrder:
     """Get an order, also after it has closed.
 

@@ -13,6 +13,7 @@ from quorumbook.cluster.runtime.catalogue.seasons import all_seasons
 from quorumbook.cluster.services.web.api.services import Services
 from quorumbook.cluster.services.web.api.serving.operations import (
     Access,
+    Cache,
     Call,
     Operations,
     require_wallet,
@@ -105,7 +106,7 @@ class OwnRefunds(msgspec.Struct, frozen=True):
     total: str = "0"
 
 
-@operations.get("/v1/play")
+@operations.get("/v1/play", for_strangers=True, for_play_money=True, cache=Cache())
 async def get_play_terms(call: Call) -> PlayTerms:
     """Get the currency, the grant and the seasons. Needs play money."""
     currency = await require_play_money(call.services)
@@ -114,7 +115,7 @@ async def get_play_terms(call: Call) -> PlayTerms:
     return PlayTerms(currency, money_text(settings.grant), settings.invitation_only, seasons)
 
 
-@operations.get("/v1/play/seasons")
+@operations.get("/v1/play/seasons", for_play_money=True, cache=Cache())
 async def list_seasons(call: Call) -> Seasons:
     """List the leaderboard's seasons."""
     await require_play_money(call.services)
@@ -126,7 +127,7 @@ async def list_seasons(call: Call) -> Seasons:
     )
 
 
-@operations.post("/v1/play/join")
+@operations.post("/v1/play/join", for_strangers=True, for_play_money=True)
 async def join(call: Call, body: JoinRequest) -> Joined:
     """Open an account with its grant of play money. Needs a wallet's login.
 
@@ -147,7 +148,7 @@ async def join(call: Call, body: JoinRequest) -> Joined:
     return Joined(account)
 
 
-@operations.get("/v1/play/refunds", knows_caller=True)
+@operations.get("/v1/play/refunds", knows_caller=True, for_play_money=True)
 async def list_refunds(call: Call, query: RefundsQuery) -> Refunds:
     """List which of some markets were cancelled with a refund. Without a login, amounts are 0."""
     services, markets = call.services, [*map(int, query.markets.split(","))]
@@ -157,7 +158,7 @@ async def list_refunds(call: Call, query: RefundsQuery) -> Refunds:
     return Refunds([Refund(market, money_text(amount)) for market, amount in found.items()])
 
 
-@operations.get("/v1/play/refunds/me", Access.READ)
+@operations.get("/v1/play/refunds/me", Access.READ, for_play_money=True)
 async def list_own_refunds(call: Call, query: OwnRefundsQuery) -> OwnRefunds:
     """List the last 50 refunded markets in which the account has traded."""
     services = call.services

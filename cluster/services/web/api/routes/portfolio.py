@@ -78,7 +78,7 @@ class _Recorded(NamedTuple):
     costs: dict[int, PositionCost]
 
 
-@operations.get("/v1/portfolio", Access.READ)
+@operations.get("/v1/portfolio", Access.READ, for_play_money=True)
 async def get_portfolio(call: Call) -> Portfolio:
     """Get what the account has in all, its profit, and the most that it can win."""
     services, account = call.services, call.account

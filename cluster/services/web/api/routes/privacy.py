@@ -17,13 +17,13 @@ class Privacy(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     public_positions: bool
 
 
-@operations.get("/v1/privacy", Access.READ)
+@operations.get("/v1/privacy", Access.READ, for_play_money=True)
 async def get_privacy(call: Call) -> Privacy:
     """Get whether the wallet's positions are public."""
     return Privacy(await call.services.store.read(partial(is_public, await _wallet(call))))
 
 
-@operations.put("/v1/privacy")
+@operations.put("/v1/privacy", for_play_money=True)
 async def set_privacy(call: Call, body: Privacy) -> Privacy:
     """Make the wallet's positions public, or private again.
 

@@ -18,7 +18,7 @@ from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
 from quorumbook.cluster.services.web.api.services import Services
-from quorumbook.cluster.services.web.api.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.exchange.event_index import UNLISTED, Row
 from quorumbook.cluster.services.web.exchange.venue.match_events import is_of_lines
@@ -159,7 +159,7 @@ class Limits(msgspec.Struct, frozen=True):
     requests: dict[str, float]
 
 
-@operations.get("/v1/events")
+@operations.get("/v1/events", for_play_money=True, cache=Cache(follows_states=True))
 async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     """List events with their markets.
 
@@ -196,7 +196,7 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     return Page(await _show_events(services, wanted), str(end) if end < len(found) else None)
 
 
-@operations.get("/v1/cards")
+@operations.get("/v1/cards", for_play_money=True, cache=Cache(follows_states=True))
 async def list_cards(call: Call, query: CardsQuery) -> Page[Card]:
     """List events in a short form, with the parameters and pages of `/v1/events`."""
     events = await list_events(call, query)
@@ -312,7 +312,9 @@ async def _archive(
     return found, lowest if lowest > 1 else 0
 
 
-@operations.get("/v1/events/{event}")
+@operations.get(
+    "/v1/events/{event}", for_play_money=True, cache=Cache(follows_states=True, for_trading=True)
+)
 async def get_event(call: Call) -> EventView:
     """Get an event by its number or slug."""
     services = call.services
@@ -322,7 +324,7 @@ async def get_event(call: Call) -> EventView:
     return await show_event(services, event)
 
 
-@operations.get("/v1/categories")
+@operations.get("/v1/categories", for_play_money=True, cache=Cache(follows_states=True))
 async def list_categories(call: Call) -> Categories:
     """List the categories of the events that are not archived."""
     services = call.services
@@ -331,7 +333,9 @@ async def list_categories(call: Call) -> Categories:
     return Categories([Category(name, count, matches.get(name, 0)) for name, count in counts])
 
 
-@operations.get("/v1/markets")
+@operations.get(
+    "/v1/markets", for_play_money=True, cache=Cache(follows_states=True, for_trading=True)
+)
 async def list_markets(call: Call, query: MarketsQuery) -> Page[MarketView]:
     """List markets, the newest first.
 
@@ -385,20 +389,22 @@ async def _markets_to_list(
     return merge(current, archived, key=lambda one: one.number, reverse=True), lowest
 
 
-@operations.get("/v1/markets/{market}")
+@operations.get(
+    "/v1/markets/{market}", for_play_money=True, cache=Cache(follows_states=True, for_trading=True)
+)
 async def get_market(call: Call) -> MarketView:
     """Get a market by its number or slug."""
     return await show_market(call.services, await _market(call))
 
 
-@operations.get("/v1/markets/{market}/book")
+@operations.get("/v1/markets/{market}/book", for_play_money=True, cache=Cache(for_trading=True))
 async def get_book(call: Call, query: DepthQuery) -> Book:
     """Get an order book, in YES prices."""
     feed = await call.services.market_feeds.of(await _market(call))
     return feed.book(query.depth)
 
 
-@operations.get("/v1/markets/{market}/trades")
+@operations.get("/v1/markets/{market}/trades", for_play_money=True, cache=Cache())
 async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     """List the trades of a market, the newest first. Old ones need the history."""
     market = await _market(call)
@@ -427,7 +433,7 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     return Page([*newest, *map(past_trade, older.items)], older.cursor or None)
 
 
-@operations.get("/v1/fees")
+@operations.get("/v1/fees", for_play_money=True, cache=Cache())
 async def list_fees(call: Call) -> Schedules:
     """List the fee schedules."""
     await call.services.markets.fresh()
@@ -446,7 +452,7 @@ async def list_fees(call: Call) -> Schedules:
     )
 
 
-@operations.get("/v1/limits")
+@operations.get("/v1/limits", for_play_money=True)
 async def get_limits(call: Call) -> Limits:
     """Get the limits of the exchange and of this server."""
     status = await call.services.exchange.client.queries.status()

@@ -32,7 +32,7 @@ class QueuePosition(msgspec.Struct, frozen=True):
     log_index: int
 
 
-@operations.get("/v1/orders/{order_id:int}/queue-position", Access.READ)
+@operations.get("/v1/orders/{order_id:int}/queue-position", Access.READ, for_play_money=True)
 async def get_queue_position(call: Call) -> QueuePosition:
     """Get the place of an open order in its queue."""
     queries = call.services.exchange.client.queries
@@ -43,7 +43,7 @@ async def get_queue_position(call: Call) -> QueuePosition:
     return found[0]
 
 
-@operations.get("/v1/queue-positions", Access.READ)
+@operations.get("/v1/queue-positions", Access.READ, for_play_money=True)
 async def list_queue_positions(call: Call, query: QueueQuery) -> Page[QueuePosition]:
     """List the places of all open orders of the account in one market."""
     queries = call.services.exchange.client.queries

@@ -49,7 +49,7 @@ class RateLimits(msgspec.Struct, frozen=True):
     writes_a_second: float
 
 
-@operations.get("/v1/rate-limits", Access.READ)
+@operations.get("/v1/rate-limits", Access.READ, for_play_money=True)
 async def get_rate_limits(call: Call) -> RateLimits:
     """Get how many orders and requests the caller may send.
 
@@ -61,7 +61,7 @@ async def get_rate_limits(call: Call) -> RateLimits:
     return RateLimits(share.factor, *call.services.rates.orders_of(share), reads, writes)
 
 
-@operations.post("/v1/quotes", kind=Kind.ORDER)
+@operations.post("/v1/quotes", kind=Kind.ORDER, for_play_money=True)
 async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
     """Place or replace up to 8 post-only orders in one step: all of them, or none.
 
@@ -78,7 +78,7 @@ async def create_quote(call: Call, body: QuoteRequest) -> Quoted:
     return body.answer(await place_quote(call, orders, body.replaced(), are_own_ids))
 
 
-@operations.post("/v1/heartbeats", weight=Weight.CANCEL)
+@operations.post("/v1/heartbeats", weight=Weight.CANCEL, for_play_money=True)
 async def send_heartbeat(call: Call) -> HeartbeatTaken:
     """Keep this API key's orders with `heartbeat` open for 10 more seconds.
 

@@ -101,7 +101,7 @@ class Relay(msgspec.Struct, frozen=True):
     entry: int | None
 
 
-@operations.get("/v1/wallet", Access.READ)
+@operations.get("/v1/wallet", Access.READ, for_play_money=True)
 async def get_wallet(call: Call) -> WalletView:
     """Get the USDC in the owner's wallet, and whether the exchange pays its gas."""
     vault, owner, chain = await require_vault(call), await owner_of(call), _chain(call)

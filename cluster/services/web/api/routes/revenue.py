@@ -108,7 +108,7 @@ class RevenueFile(msgspec.Struct, frozen=True):
     csv: str
 
 
-@operations.get("/v1/operator/revenue", Access.OPERATOR)
+@operations.get("/v1/operator/revenue", Access.OPERATOR, for_play_money=True)
 async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
     """Get the daily report: volume, fees, gas, the maker's result, money in and out, and users."""
     report = await _report(call, query.days, query.markets)
@@ -125,7 +125,7 @@ async def get_revenue(call: Call, query: RevenueQuery) -> RevenueView:
     )
 
 
-@operations.get("/v1/operator/revenue/csv", Access.OPERATOR)
+@operations.get("/v1/operator/revenue/csv", Access.OPERATOR, for_play_money=True)
 async def get_revenue_csv(call: Call, query: RevenueCsvQuery) -> RevenueFile:
     """Get the days of that report, or all its markets, as CSV."""
     report = await _report(call, query.days, ALL_MARKETS if query.table == "markets" else 0)

@@ -111,7 +111,7 @@ class Referred(msgspec.Struct, frozen=True):
     status: str = "accepted"
 
 
-@operations.get("/v1/rewards")
+@operations.get("/v1/rewards", for_play_money=True)
 async def get_reward_terms(call: Call) -> RewardTerms:
     """Get the pools of liquidity rewards, and the terms of referrals."""
     settings, pools, referrals, _ = call.services.rewards.terms
@@ -126,7 +126,7 @@ async def get_reward_terms(call: Call) -> RewardTerms:
     )
 
 
-@operations.get("/v1/rewards/me", Access.READ)
+@operations.get("/v1/rewards/me", Access.READ, for_play_money=True)
 async def get_own_rewards(call: Call) -> OwnRewards:
     """Get what the wallet has earned and was paid, and its referral link."""
     services = call.services
@@ -153,7 +153,7 @@ async def get_own_rewards(call: Call) -> OwnRewards:
     return await services.store.read(read)
 
 
-@operations.get("/v1/rewards/me/markets", Access.READ)
+@operations.get("/v1/rewards/me/markets", Access.READ, for_play_money=True)
 async def list_own_market_rewards(call: Call, query: DayQuery) -> Page[MarketReward]:
     """List the wallet's liquidity rewards of one day, by market."""
     if call.services.rewards.terms.settings is None:
@@ -174,7 +174,7 @@ async def list_own_market_rewards(call: Call, query: DayQuery) -> Page[MarketRew
     )
 
 
-@operations.put("/v1/rewards/referrer")
+@operations.put("/v1/rewards/referrer", for_play_money=True)
 async def name_referrer(call: Call, body: Referrer) -> Referred:
     """Name who has referred the account, before its first trade. Needs a wallet's login.
 

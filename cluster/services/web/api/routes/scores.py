@@ -7,7 +7,7 @@ import msgspec
 from quorumbook.cluster.runtime.catalogue.live_scores import ScoreStatus, read_scores
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.api.services import Services
-from quorumbook.cluster.services.web.api.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.views.about import MS
 from quorumbook.cluster.services.web.views.order_views import Number
 
@@ -46,7 +46,7 @@ class Scores(msgspec.Struct, frozen=True):
     data: list[Score]
 
 
-@operations.get("/v1/scores")
+@operations.get("/v1/scores", for_play_money=True, cache=Cache())
 async def list_scores(call: Call, query: ScoresQuery) -> Scores:
     """List the score and the clock of running matches."""
     found = await current_scores(call.services)

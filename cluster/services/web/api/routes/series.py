@@ -10,7 +10,7 @@ from quorumbook.cluster.runtime.catalogue.recent_prices import prices_between
 from quorumbook.cluster.services.web.api.routes.past_operations import Time
 from quorumbook.cluster.services.web.api.routes.public import show_event
 from quorumbook.cluster.services.web.api.services import Services
-from quorumbook.cluster.services.web.api.serving.operations import Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.exchange.venue.market_lists import SETTLED_STATES
 from quorumbook.cluster.services.web.transport.http.problems import not_found
@@ -65,7 +65,7 @@ class SourcePrices(msgspec.Struct, frozen=True):
     data: list[Annotated[tuple[int | str, ...], row_of("Time, value", "integer", "string")]]
 
 
-@operations.get("/v1/series/{name}/prices")
+@operations.get("/v1/series/{name}/prices", for_play_money=True, cache=Cache())
 async def list_source_prices(call: Call, query: SourcePricesQuery) -> SourcePrices:
     """List the recent values of a series' source, such as the price of a coin.
 
@@ -80,7 +80,7 @@ async def list_source_prices(call: Call, query: SourcePricesQuery) -> SourcePric
     return SourcePrices([(at_ns // MS, value) for at_ns, value in rows])
 
 
-@operations.get("/v1/series/{name}")
+@operations.get("/v1/series/{name}", for_play_money=True, cache=Cache(follows_states=True))
 async def get_series(call: Call, query: SeriesQuery) -> SeriesView:
     """Get the present period of a series, and the results of those before it."""
     services, name = call.services, call.path["name"]

@@ -154,13 +154,15 @@ class Ended(msgspec.Struct, frozen=True):
     status: str = "accepted"
 
 
-@operations.get("/v1/session")
+@operations.get(
+    "/v1/session", for_strangers=True, for_play_money=True, reads_cookie=True, fast_path=True
+)
 async def get_session(call: Call) -> Session:
     """Get who is logged in. Without a login all fields are null."""
     return _shown(await call.services.logins.of_cookie(call.headers))
 
 
-@operations.post("/v1/login/challenge", Access.PUBLIC)
+@operations.post("/v1/login/challenge", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
     """Get a text that a wallet signs to log in, with `personal_sign`."""
     address, issued = read_address(body.address), int(time.time())
@@ -176,7 +178,7 @@ async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
     return ChallengeText(found.message, found.expires_at * 1_000)
 
 
-@operations.post("/v1/login", Access.PUBLIC)
+@operations.post("/v1/login", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def log_in(call: Call, body: LoginRequest) -> LoggedIn:
     """Log a browser in: sets a cookie.
 
@@ -236,7 +238,7 @@ async def _is_signed_by_contract(
     return await services.chain.is_valid_signature(wallet, digest, signature)
 
 
-@operations.post("/v1/operator/login", Access.PUBLIC)
+@operations.post("/v1/operator/login", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def log_operator_in(call: Call, body: OperatorLogin) -> Session:
     """Log the operator's browser in, with the token that `quorumbook web login` prints."""
     _origin(call)
@@ -249,7 +251,7 @@ async def log_operator_in(call: Call, body: OperatorLogin) -> Session:
     return _shown(caller)
 
 
-@operations.post("/v1/logout", Access.PUBLIC)
+@operations.post("/v1/logout", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def log_out(call: Call) -> Ended:
     """Log a browser out."""
     _origin(call)
@@ -260,7 +262,7 @@ async def log_out(call: Call) -> Ended:
     return Ended()
 
 
-@operations.delete("/v1/forkast-login")
+@operations.delete("/v1/forkast-login", for_play_money=True)
 async def revoke_forkast_login(call: Call) -> Ended:
     """Revoke the wallet's logins of Forkast's client, with their tokens. Needs a wallet's login."""
     require_wallet(call.caller)
@@ -268,7 +270,7 @@ async def revoke_forkast_login(call: Call) -> Ended:
     return Ended()
 
 
-@operations.get("/v1/api-keys", Access.READ)
+@operations.get("/v1/api-keys", Access.READ, for_play_money=True)
 async def list_keys(call: Call) -> Keys:
     """List the API keys of the account.
 
@@ -284,7 +286,7 @@ async def list_keys(call: Call) -> Keys:
     return Keys([_key_view(key, uses.get(key.id)) for key in shown])
 
 
-@operations.post("/v1/api-keys")
+@operations.post("/v1/api-keys", for_play_money=True)
 async def create_key(call: Call, body: KeyRequest) -> NewKey:
     """Create an API key. Needs a wallet's login."""
     require_wallet(call.caller)
@@ -305,7 +307,7 @@ async def create_key(call: Call, body: KeyRequest) -> NewKey:
     return NewKey(_key_view(found, None), secret)
 
 
-@operations.delete("/v1/api-keys/{key}", Access.READ, takes_budget_keys=True)
+@operations.delete("/v1/api-keys/{key}", Access.READ, takes_budget_keys=True, for_play_money=True)
 async def revoke_key(call: Call) -> Ended:
     """Revoke an API key.
 

@@ -52,7 +52,7 @@ class FillSettlement(msgspec.Struct, frozen=True):
     explorer_url: str | None
 
 
-@operations.get("/v1/orders/{order_id:int}/settlements", Access.READ)
+@operations.get("/v1/orders/{order_id:int}/settlements", Access.READ, for_play_money=True)
 async def list_settlements(call: Call, query: SettlementsQuery) -> Page[FillSettlement]:
     """List an order's fills with the transactions that have settled them, the oldest first."""
     services, known = call.services, await require_vault(call)

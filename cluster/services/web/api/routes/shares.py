@@ -38,7 +38,7 @@ class Exchanged(msgspec.Struct, frozen=True):
     repeated: bool = False
 
 
-@operations.post("/v1/markets/{market:int}/split", shares_answer=True)
+@operations.post("/v1/markets/{market:int}/split", shares_answer=True, for_play_money=True)
 async def split_shares(call: Call, body: SharesRequest) -> Exchanged:
     """Split USDC into pairs of YES and NO, at 1 USDC a pair.
 
@@ -54,7 +54,7 @@ async def split_shares(call: Call, body: SharesRequest) -> Exchanged:
     return Exchanged(reply.log_index, money_text(-PRICE_SCALE * lots))
 
 
-@operations.post("/v1/markets/{market:int}/merge", shares_answer=True)
+@operations.post("/v1/markets/{market:int}/merge", shares_answer=True, for_play_money=True)
 async def merge_shares(call: Call, body: SharesRequest) -> Exchanged:
     """Merge pairs of YES and NO into USDC, at 1 USDC a pair."""
     market, lots = call.path["market"], _lots(body.shares)
@@ -66,7 +66,7 @@ async def merge_shares(call: Call, body: SharesRequest) -> Exchanged:
     return Exchanged(reply.log_index, money_text(PRICE_SCALE * lots))
 
 
-@operations.post("/v1/events/{event:int}/convert", shares_answer=True)
+@operations.post("/v1/events/{event:int}/convert", shares_answer=True, for_play_money=True)
 async def convert_shares(call: Call, body: ConvertRequest) -> Exchanged:
     """Convert NO of some markets of an exclusive event into USDC and YES of all others.
 
@@ -83,7 +83,7 @@ async def convert_shares(call: Call, body: ConvertRequest) -> Exchanged:
     return Exchanged(reply.log_index, money_text(reply.result))
 
 
-@operations.post("/v1/events/{event:int}/merge", shares_answer=True)
+@operations.post("/v1/events/{event:int}/merge", shares_answer=True, for_play_money=True)
 async def merge_outcomes(call: Call, body: SharesRequest) -> Exchanged:
     """Merge YES of all markets of an exclusive event into USDC, at 1 USDC a set."""
     event, lots = call.path["event"], _lots(body.shares)

@@ -42,7 +42,7 @@ class StatementLines(msgspec.Struct, frozen=True):
     next_cursor: str | None
 
 
-@operations.get("/v1/statement", Access.READ)
+@operations.get("/v1/statement", Access.READ, for_play_money=True)
 async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
     """Get every change of the account's cash and shares as CSV, the oldest first.
 

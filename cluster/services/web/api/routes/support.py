@@ -152,7 +152,7 @@ class OrderReport(TitledOrder, frozen=True):
     notes: list[str]
 
 
-@operations.get("/v1/operator/users", Access.OPERATOR)
+@operations.get("/v1/operator/users", Access.OPERATOR, for_play_money=True)
 async def search_users(call: Call, query: UserSearch) -> UserMatches:
     """Find a user by name, wallet, account, order or transaction hash."""
     services = call.services
@@ -167,7 +167,7 @@ async def search_users(call: Call, query: UserSearch) -> UserMatches:
     return UserMatches(matches, found.notes)
 
 
-@operations.get("/v1/operator/users/{wallet}", Access.OPERATOR)
+@operations.get("/v1/operator/users/{wallet}", Access.OPERATOR, for_play_money=True)
 async def get_user(call: Call) -> UserReport:
     """Get a user's money, deposits, withdrawals, positions, payouts, orders and counterparties."""
     if not _WALLET.fullmatch(call.path["wallet"]):
@@ -197,7 +197,7 @@ async def get_user(call: Call) -> UserReport:
     )
 
 
-@operations.get("/v1/operator/orders/{order_id:int}", Access.OPERATOR)
+@operations.get("/v1/operator/orders/{order_id:int}", Access.OPERATOR, for_play_money=True)
 async def get_any_order(call: Call) -> OrderReport:
     """Get any account's order with its limit, its fills, and the book at that moment."""
     services, order_id = call.services, call.path["order_id"]

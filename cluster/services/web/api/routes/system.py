@@ -9,7 +9,7 @@ import msgspec
 
 from quorumbook.cluster.runtime.output.version import installed_version
 from quorumbook.cluster.services.web.api.client_download import client_path
-from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations
+from quorumbook.cluster.services.web.api.serving.operations import Access, Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.venue.chain import Chain, ChainError
 from quorumbook.cluster.services.web.exchange.venue.pauses import Level
 from quorumbook.cluster.services.web.views.amounts import money_text
@@ -108,14 +108,19 @@ class WithdrawalTerms(msgspec.Struct, frozen=True):
     per_day: int | None
 
 
-@operations.get("/v1/time")
+@operations.get("/v1/time", for_strangers=True, for_play_money=True, skips_queue=True)
 async def get_time(call: Call) -> Time:
     """Get the time, for signed requests."""
     del call
     return Time(time.time_ns() // 1_000_000)
 
 
-@operations.get("/v1/status")
+@operations.get(
+    "/v1/status",
+    for_strangers=True,
+    for_play_money=True,
+    cache=Cache(for_trading=True, is_health_check=True),
+)
 async def get_status(call: Call) -> Status:
     """Get whether the exchange takes orders, and what it offers."""
     services = call.services
@@ -169,7 +174,7 @@ async def get_status(call: Call) -> Status:
     )
 
 
-@operations.get("/v1/withdrawal-terms", Access.READ)
+@operations.get("/v1/withdrawal-terms", Access.READ, for_play_money=True)
 async def get_withdrawal_terms(call: Call) -> WithdrawalTerms:
     """Get the minimum, the fee and the daily limit of withdrawals."""
     terms = await call.services.exchange.client.queries.withdrawal_terms()

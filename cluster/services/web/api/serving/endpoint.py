@@ -48,18 +48,10 @@ from quorumbook.cluster.services.web.transport.http.problems import (
 from quorumbook.cluster.services.web.transport.http.shared_answers import Content
 from quorumbook.cluster.services.web.transport.tracing import NotedOrder, RequestSpan
 from quorumbook.cluster.services.web.users.login.logins import cookie_of
-from quorumbook.cluster.services.web.users.members.privacy import FOR_STRANGERS
 from quorumbook.cluster.services.web.users.retries import request_of
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
-_BEFORE_ORDERS: Final = re.compile(
-    r"/v1/time|/v1/placed-(order|parlay)|/forkast/rpc|/polymarket/"
-    r"(time|version|auth/.+|(tick-size|neg-risk|fee-rate|clob-markets|markets-by-token)(/.+)?)"
-)
-"""Reads that clients need to sign a command or to learn its result. They never queue."""
-_IN_USDC: Final = re.compile(r"\w+ /(forkast|polymarket)/.*|POST /v1/(deposit|relay|withdrawal).*")
-"""Not with play money. The formats of other exchanges would call it USDC."""
 _ID_LENGTH_MAX: Final = 66
 _JSON: Final = b"application/json"
 HEADERS: Final = [
@@ -90,18 +82,15 @@ class Endpoint:
         self._is_write = operation.weight is not Weight.READ
         self._needs_login = operation.access is not Access.PUBLIC
         # Operators must be able to look at an overload.
-        is_urgent = operation.access is Access.OPERATOR or _BEFORE_ORDERS.fullmatch(operation.path)
+        is_urgent = operation.access is Access.OPERATOR or operation.skips_queue
         self._may_queue = not (self._is_write or is_urgent)
         self._is_order = operation.kind is Kind.ORDER
         self._is_cancel = operation.kind is Kind.CANCEL
         self._weight = operation.weight if self._is_cancel or self._may_queue else Weight.WRITE
         """The priority of its queries. All other requests, such as heartbeats, count as orders."""
-        self._is_session = operation.path == "/v1/session"
-        is_private = operation.knows_caller or self._is_session
+        is_private = operation.knows_caller or operation.reads_cookie
         self._is_public_get = self._may_queue and not is_private and operation.method != "POST"
-        self._is_for_members = operation.path not in FOR_STRANGERS
         self._is_own_api = operation.path.startswith("/v1/")
-        self._is_in_usdc = bool(_IN_USDC.fullmatch(f"{operation.method} {operation.path}"))
         is_strict, ignored = self._is_own_api or self.checks_reads, self.ignored_parameters
         if self._is_own_api and operation.method in {"GET", "HEAD"}:
             ignored = frozenset({"max_age"})  # An answer that is never cached is new enough.
@@ -142,7 +131,7 @@ class Endpoint:
         meter.weight, unsent = self._weight, None
         span = self.begin_span(meter) if self._is_write else None
         try:
-            queues = self._may_queue and not (self._is_session and cookie_of(headers))
+            queues = self._may_queue and not (operation.reads_cookie and cookie_of(headers))
             self._shed_early(headers, is_queued_read=queues)
             peer = services.peer_of(headers, hop)
             if operation.knows_caller:
@@ -220,7 +209,7 @@ class Endpoint:
     ) -> bool:
         """Return whether only members get this answer. Raises Problem for others, ClientError."""
         privacy = self.services.privacy
-        if not (self._is_for_members and await privacy.is_closed()):
+        if self.operation.for_strangers or not await privacy.is_closed():
             return False
         if not privacy.is_member(await self.identify(headers, target, body, peer)):
             raise privacy.refusal()
@@ -232,7 +221,7 @@ class Endpoint:
 
     def admit(self, caller: Caller, headers: Mapping[bytes, bytes], share: Share) -> None:
         """Count a request. Raises Problem unless the caller may do this, and may do it now."""
-        if self._is_in_usdc and self.services.owners.play_currency:
+        if not self.operation.for_play_money and self.services.owners.play_currency:
             raise Problem(409, "play_money", "this needs USDC, and this exchange has play money")
         if self._needs_login:
             self._check(caller, headers)

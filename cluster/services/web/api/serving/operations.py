@@ -1,17 +1,17 @@
 """Operations of the API: functions whose annotations say what they take and answer.
 
-    @operations.post("/v1/orders", Access.TRADE, kind=Kind.ORDER)
+    @operations.post("/v1/orders", Access.TRADE, kind=Kind.ORDER, for_play_money=True)
     async def place(call: Call, body: NewOrder) -> Placed: ...
 
 A parameter `body` is read from JSON, `query` from the address. The server and the OpenAPI document
-are both made from this.
+are both made from this. The decorator's keywords are the fields of `Operation` that have defaults.
 """
 
 import inspect
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from enum import Enum, auto
-from typing import TYPE_CHECKING, Any, Final, get_type_hints
+from typing import TYPE_CHECKING, Any, Final, TypedDict, Unpack, get_type_hints
 
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota
 from quorumbook.cluster.services.web.transport.fairness.unsent_orders import Unsent
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "Access",
+    "Cache",
     "Call",
     "Caller",
     "Kind",
@@ -100,9 +101,23 @@ class Kind(Enum):
     OTHER = auto()
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cache:
+    """Says that a read gives everybody the same answer, which caches may keep."""
+
+    follows_states: bool = False
+    """Whether the process drops a kept answer when the state of an event or market changes."""
+    for_trading: bool = False
+    """Whether traders need it for an order. With a login or a key, it queues as a private read."""
+    is_embed: bool = False
+    """Whether it advertises the exchange on other sites. Blocked places do not get it."""
+    is_health_check: bool = False
+    """Whether programs take it for a health check. Without a query, it then never queues."""
+
+
 @dataclass(frozen=True, slots=True)
 class Operation:
-    """One function of the API."""
+    """One function of the API, and the policy by which it is served."""
 
     method: str
     path: str
@@ -113,13 +128,25 @@ class Operation:
     body: Any
     query: Any
     answer: Any
-    knows_caller: bool
+    knows_caller: bool = False
     """Whether it is told who calls; always where somebody has to be logged in."""
     shares_answer: bool = False
     """Whether other processes learn its answers, because a second run could change more."""
     takes_budget_keys: bool = False
     """Whether an API key with a budget of its own may write with it. All may read."""
     kind: Kind = Kind.OTHER
+    for_strangers: bool = False
+    """Whether an invitation-only exchange serves strangers, who need it to join or to log in."""
+    for_play_money: bool = False
+    """Whether an exchange with play money serves it. It must not move USDC, or call money that."""
+    skips_queue: bool = False
+    """Whether this read never queues, because clients need it to sign or to look up a command."""
+    reads_cookie: bool = False
+    """Whether the function looks at the login itself. With a cookie, the read never queues."""
+    fast_path: bool = False
+    """Whether it is so frequent that it bypasses ASGI. Reads with a `cache` always do."""
+    cache: Cache | None = None
+    """Without it, the answer is `no-store`."""
 
     @property
     def summary(self) -> str:
@@ -132,6 +159,20 @@ class Operation:
         return inspect.cleandoc(self.handler.__doc__ or "").partition("\n\n")[2]
 
 
+class Policy(TypedDict, total=False):
+    """The keywords that the decorators of all methods take. `Operation` explains them."""
+
+    kind: Kind
+    knows_caller: bool
+    shares_answer: bool
+    takes_budget_keys: bool
+    for_strangers: bool
+    for_play_money: bool
+    skips_queue: bool
+    reads_cookie: bool
+    fast_path: bool
+
+
 class Operations:
     """The operations of one topic."""
 
@@ -142,57 +183,47 @@ class Operations:
         self.all: Final[list[Operation]] = []
 
     def get[Handler: Callable[..., Awaitable[Any]]](
-        self, path: str, access: Access = Access.PUBLIC, *, knows_caller: bool = False
+        self,
+        path: str,
+        access: Access = Access.PUBLIC,
+        *,
+        cache: Cache | None = None,
+        **policy: Unpack[Policy],
     ) -> Callable[[Handler], Handler]:
         """Add an operation that changes nothing."""
-        return self._added("GET", path, access, Weight.READ, knows_caller=knows_caller)
+        return self._added("GET", path, access, Weight.READ, policy, cache=cache)
 
     def post[Handler: Callable[..., Awaitable[Any]]](
         self,
         path: str,
         access: Access = Access.TRADE,
         weight: Weight = Weight.WRITE,
-        *,
-        kind: Kind = Kind.OTHER,
-        knows_caller: bool = False,
-        shares_answer: bool = False,
+        **policy: Unpack[Policy],
     ) -> Callable[[Handler], Handler]:
         """Add one that creates something, or whose request has a body."""
-        options = {"knows_caller": knows_caller, "shares_answer": shares_answer}
-        return self._added("POST", path, access, weight, kind, **options)
+        return self._added("POST", path, access, weight, policy)
 
     def patch[Handler: Callable[..., Awaitable[Any]]](
-        self,
-        path: str,
-        access: Access = Access.TRADE,
-        *,
-        kind: Kind = Kind.OTHER,
-        shares_answer: bool = False,
-        takes_budget_keys: bool = False,
+        self, path: str, access: Access = Access.TRADE, **policy: Unpack[Policy]
     ) -> Callable[[Handler], Handler]:
         """Add one that changes something."""
-        options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
-        return self._added("PATCH", path, access, Weight.WRITE, kind, **options)
+        return self._added("PATCH", path, access, Weight.WRITE, policy)
 
     def put[Handler: Callable[..., Awaitable[Any]]](
-        self, path: str, access: Access = Access.TRADE
+        self, path: str, access: Access = Access.TRADE, **policy: Unpack[Policy]
     ) -> Callable[[Handler], Handler]:
         """Add one that writes something whole."""
-        return self._added("PUT", path, access, Weight.WRITE)
+        return self._added("PUT", path, access, Weight.WRITE, policy)
 
     def delete[Handler: Callable[..., Awaitable[Any]]](
         self,
         path: str,
         access: Access = Access.TRADE,
         weight: Weight = Weight.CANCEL,
-        *,
-        kind: Kind = Kind.OTHER,
-        shares_answer: bool = False,
-        takes_budget_keys: bool = False,
+        **policy: Unpack[Policy],
     ) -> Callable[[Handler], Handler]:
         """Add one that ends something."""
-        options = {"shares_answer": shares_answer, "takes_budget_keys": takes_budget_keys}
-        return self._added("DELETE", path, access, weight, kind, **options)
+        return self._added("DELETE", path, access, weight, policy)
 
     def _added[Handler: Callable[..., Awaitable[Any]]](
         self,
@@ -200,19 +231,23 @@ class Operations:
         path: str,
         access: Access,
         weight: Weight,
-        kind: Kind = Kind.OTHER,
+        policy: Policy,
         *,
-        knows_caller: bool = False,
-        shares_answer: bool = False,
-        takes_budget_keys: bool = False,
+        cache: Cache | None = None,
     ) -> Callable[[Handler], Handler]:
+        if access is not Access.PUBLIC:
+            policy["knows_caller"] = True
+        if method == "GET":
+            policy["takes_budget_keys"] = True
+        policy.setdefault("takes_budget_keys", self._takes_budget_keys)
+        if cache and (policy.get("knows_caller") or policy.get("reads_cookie")):
+            raise ValueError(f"{path} knows its caller, so a cache must not keep its answer")
+
         def add(handler: Handler) -> Handler:
             hints = get_type_hints(handler, include_extras=True)
             body, query, answer = (hints.get(name) for name in ("body", "query", "return"))
-            knows = knows_caller or access is not Access.PUBLIC
             terms = (method, path, handler, access, weight, self.tag, body, query, answer)
-            takes = takes_budget_keys or self._takes_budget_keys or method == "GET"
-            self.all.append(Operation(*terms, knows, shares_answer, takes, kind))
+            self.all.append(Operation(*terms, **policy, cache=cache))
             return handler
 
         return add

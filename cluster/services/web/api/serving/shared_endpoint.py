@@ -22,31 +22,6 @@ from quorumbook.cluster.services.web.transport.fairness.metering import Meter, c
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota
 from quorumbook.cluster.services.web.transport.http.problems import Problem, not_found
 
-_WITH_STATES: Final = frozenset(
-    {
-        *("/v1/events", "/v1/events/{event}", "/v1/categories", "/v1/series/{name}"),
-        *("/v1/cards", "/v1/markets", "/v1/markets/{market}"),
-    }
-)
-_EMBEDS: Final = frozenset({"/v1/embeds/events/{event}", "/v1/embeds/series/{name}"})
-"""They advertise the exchange on other sites, so those whom it blocks do not get them."""
-SHARED_PATHS: Final = frozenset(
-    {
-        *(*_WITH_STATES, *_EMBEDS, "/v1/markets/{market}/book"),
-        *("/v1/markets/{market}/trades", "/v1/markets/{market}/candles"),
-        *("/v1/candles", "/v1/sparklines", "/v1/fees", "/v1/leaderboard", "/v1/status"),
-        *("/v1/scores", "/v1/play", "/v1/play/questions", "/v1/play/questions/{event}/history"),
-        *("/v1/series/{name}/prices", "/v1/parlay-legs", "/v1/play/seasons"),
-    }
-)
-"""Every other answer of the APIs is `no-store`."""
-_FOR_TRADING: Final = frozenset(
-    {
-        *("/v1/status", "/v1/events/{event}", "/v1/parlay-legs"),
-        *("/v1/markets", "/v1/markets/{market}", "/v1/markets/{market}/book"),
-    }
-)
-"""What traders read on their way to an order. With a login or a key, these are private reads."""
 _SHORT_QUERY_BYTES: Final = 64
 _AGE: Final = "How old the answer may be, in seconds. Caches may keep it for as long"
 
@@ -57,18 +32,14 @@ class AgeQuery(msgspec.Struct, frozen=True):
     max_age: Annotated[int, msgspec.Meta(ge=0, le=60, description=_AGE)] = 0
 
 
-def is_shared(operation: Operation) -> bool:
-    """Return whether an operation gives everybody the same answer."""
-    return operation.method == "GET" and operation.path in SHARED_PATHS
-
-
 class SharedEndpoint(Endpoint):
     """Serves one such operation. Its function learns nothing of who asks."""
 
     def __init__(self, operation: Operation, services: Services) -> None:
         """Prepare to read `max_age` too."""
-        assert not operation.knows_caller
+        assert operation.cache is not None
         super().__init__(operation, services)
+        self._cache = operation.cache
         self._age = RequestInput(replace(operation, query=AgeQuery), frozenset(), is_strict=False)
 
     async def answer(
@@ -96,13 +67,13 @@ class SharedEndpoint(Endpoint):
             is_closed = services.privacy.may_be_closed and await self.check_member(
                 headers, target, body, peer
             )
-            if path in _EMBEDS and services.admission.blocks_origins:
+            if self._cache.is_embed and services.admission.blocks_origins:
                 viewer = Call(services, Caller(), parameters, "", peer, headers, hop=hop)
                 if code := services.admission.blocked_origin(viewer):
                     raise Problem(403, code, "this exchange is not offered where you are")  # noqa: TRY301 - answered as all others
                 is_closed = True  # A proxy's cache would give the answer to every country.
-            # Programs take the status for a health check.
-            if target != b"/v1/status" and not self._is_cached(parameters, query, headers):
+            is_health_check = self._cache.is_health_check and target == path.encode()
+            if not is_health_check and not self._is_cached(parameters, query, headers):
                 services.overload.check_room_for_reads()
                 is_private = await self._is_of_trader(target, headers, body, peer)
                 await services.overload.read_turn(meter.share.name, is_private=is_private)
@@ -110,7 +81,7 @@ class SharedEndpoint(Endpoint):
 
             compute = partial(self._compute, parameters, arguments)
             content, began = await services.shared_answers.get(key, max_age, compute)
-            if path in _EMBEDS and not content.plain:
+            if self._cache.is_embed and not content.plain:
                 raise not_found("series" if "name" in parameters else "event")  # noqa: TRY301 - as above
         except Exception as error:  # noqa: BLE001 - every request gets an answer
             return self._failure(self.problem_for(error), extra)
@@ -129,7 +100,7 @@ class SharedEndpoint(Endpoint):
         try:
             return await self.run(Call(self.services, Caller(), parameters, "", "", {}), arguments)
         except Problem as problem:
-            if problem.http_status == HTTPStatus.NOT_FOUND and self.operation.path in _EMBEDS:
+            if problem.http_status == HTTPStatus.NOT_FOUND and self._cache.is_embed:
                 return b""
             raise
 
@@ -140,7 +111,7 @@ class SharedEndpoint(Endpoint):
         path, arguments, max_age = self.operation.path, self._input.read(query, headers, b""), 0
         if b"max_age" in query:
             max_age = self._age.read(query, headers, b"")["query"].max_age
-        version = self.services.index.version if path in _WITH_STATES else 0
+        version = self.services.index.version if self._cache.follows_states else 0
         return arguments, repr((path, parameters, arguments, version)).encode(), max_age
 
     def _is_cached(
@@ -172,7 +143,7 @@ class SharedEndpoint(Endpoint):
     async def _is_of_trader(
         self, target: bytes, headers: Mapping[bytes, bytes], body: bytes, peer: str
     ) -> bool:
-        if self.services.read_queue.waiting and self.operation.path in _FOR_TRADING:
+        if self.services.read_queue.waiting and self._cache.for_trading:
             with suppress(Problem, ClientError):
                 return bool((await self.identify(headers, target, body, peer)).access)
         return False

@@ -13,14 +13,6 @@ from quorumbook.cluster.services.web.exchange.venue.owners import Owners
 from quorumbook.cluster.services.web.transport.http.callers import Caller
 from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
 
-FOR_STRANGERS: Final = frozenset(
-    {
-        *("/v1/time", "/v1/status", "/v1/access", "/v1/terms"),
-        *("/v1/session", "/v1/login/challenge", "/v1/login", "/v1/operator/login", "/v1/logout"),
-        *("/v1/play", "/v1/play/join", "/v1/play/links/check"),
-    }
-)
-"""What somebody needs to join or to log in. Every other path is closed, also a new one."""
 FRESH_SECONDS: Final = 1.0
 _PATIENCE_SECONDS: Final = 0.25
 """After this, a request goes on with the setting that was read before."""

@@ -41,7 +41,7 @@ class RpcError(Exception):
         self.code = code
 
 
-@operations.post("/forkast/rpc", Access.PUBLIC, Weight.READ)
+@operations.post("/forkast/rpc", Access.PUBLIC, Weight.READ, skips_queue=True)
 async def answer(call: Call, body: RpcRequest) -> dict[str, Any]:
     """Answer a question about the chain."""
     said: dict[str, Any] = {"jsonrpc": "2.0", "id": body.id}

@@ -57,14 +57,14 @@ async def get_ok_again(call: Call) -> str:
     return await get_ok(call)
 
 
-@operations.get("/polymarket/time")
+@operations.get("/polymarket/time", skips_queue=True)
 async def get_time(call: Call) -> int:
     """Get the time in seconds."""
     del call
     return int(time.time())
 
 
-@operations.get("/polymarket/version")
+@operations.get("/polymarket/version", skips_queue=True)
 async def get_version(call: Call) -> Version:
     """Get the version of signed orders. Those of the first are accepted, too."""
     del call
@@ -79,7 +79,7 @@ async def create_key(call: Call) -> Credentials:
     return found or await create_credentials(call.services, login)
 
 
-@operations.get("/polymarket/auth/derive-api-key")
+@operations.get("/polymarket/auth/derive-api-key", skips_queue=True)
 async def derive_key(call: Call) -> Credentials:
     """Get the API key that a wallet has."""
     found = await find_credentials(call.services, check_login(call.headers))
@@ -88,7 +88,7 @@ async def derive_key(call: Call) -> Credentials:
     return found
 
 
-@operations.get("/polymarket/auth/api-keys", Access.READ)
+@operations.get("/polymarket/auth/api-keys", Access.READ, skips_queue=True)
 async def list_keys(call: Call) -> ApiKeys:
     """List the account's API keys."""
     return ApiKeys([one.id for one in await call.services.logins.keys_of(call.account)])
@@ -101,7 +101,7 @@ async def delete_key(call: Call) -> str:
     return "OK"
 
 
-@operations.get("/polymarket/auth/ban-status/closed-only", Access.READ)
+@operations.get("/polymarket/auth/ban-status/closed-only", Access.READ, skips_queue=True)
 async def get_ban_status(call: Call) -> BanStatus:
     """Get whether the account may only reduce its positions."""
     found = await call.services.exchange.client.queries.trading_limits(call.account)

@@ -87,7 +87,7 @@ async def get_market(call: Call) -> Json:
     return await _market(call.services, _number(call))
 
 
-@operations.get("/polymarket/clob-markets/{condition}")
+@operations.get("/polymarket/clob-markets/{condition}", skips_queue=True)
 async def get_clob_market(call: Call) -> Json:
     """Get what a client needs to sign an order, in short names."""
     number = _number(call)
@@ -113,7 +113,7 @@ async def get_clob_market(call: Call) -> Json:
     }
 
 
-@operations.get("/polymarket/markets-by-token/{token}")
+@operations.get("/polymarket/markets-by-token/{token}", skips_queue=True)
 async def get_market_by_token(call: Call) -> Json:
     """Get the market that a token belongs to."""
     number = read_token(call.services.key, call.path["token"]).market

@@ -165,40 +165,40 @@ async def get_books(call: Call, body: Tokens) -> list[BookSummary]:
     return await gather_in_parts(lambda one: book_of(call.services, one.token_id), known, 1)
 
 
-@operations.get("/polymarket/tick-size")
+@operations.get("/polymarket/tick-size", skips_queue=True)
 async def get_tick_size(call: Call, query: TokenQuery) -> TickSize:
     """Get the tick size."""
     _, known = await _known(call.services, query.token_id)
     return TickSize(known.tick / PRICE_SCALE)
 
 
-@operations.get("/polymarket/tick-size/{token}")
+@operations.get("/polymarket/tick-size/{token}", skips_queue=True)
 async def get_tick_size_by_path(call: Call) -> TickSize:
     """Get the same."""
     return await get_tick_size(call, TokenQuery(call.path["token"]))
 
 
-@operations.get("/polymarket/neg-risk")
+@operations.get("/polymarket/neg-risk", skips_queue=True)
 async def get_neg_risk(call: Call, query: TokenQuery) -> NegRisk:
     """Get whether the market is one of several that exclude each other: clients need not know."""
     await _known(call.services, query.token_id)
     return NegRisk(neg_risk=False)
 
 
-@operations.get("/polymarket/neg-risk/{token}")
+@operations.get("/polymarket/neg-risk/{token}", skips_queue=True)
 async def get_neg_risk_by_path(call: Call) -> NegRisk:
     """Get the same."""
     return await get_neg_risk(call, TokenQuery(call.path["token"]))
 
 
-@operations.get("/polymarket/fee-rate")
+@operations.get("/polymarket/fee-rate", skips_queue=True)
 async def get_fee_rate(call: Call, query: TokenQuery) -> FeeRate:
     """Get what takers pay."""
     _, known = await _known(call.services, query.token_id)
     return FeeRate(known.fee_bps)
 
 
-@operations.get("/polymarket/fee-rate/{token}")
+@operations.get("/polymarket/fee-rate/{token}", skips_queue=True)
 async def get_fee_rate_by_path(call: Call) -> FeeRate:
     """Get the same."""
     return await get_fee_rate(call, TokenQuery(call.path["token"]))

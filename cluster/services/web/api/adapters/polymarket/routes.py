@@ -33,7 +33,7 @@ _TOPICS: Final = (
     *(gamma_routes, heartbeat_routes, login_routes, reward_routes),
 )
 OPERATIONS: Final[list[Operation]] = [one for module in _TOPICS for one in module.operations.all]
-_missing: Final = Operations("Polymarket: the rest")
+MISSING: Final = Operations("Polymarket: the rest")
 
 
 class MissingEndpoint(ClobEndpoint):
@@ -42,9 +42,9 @@ class MissingEndpoint(ClobEndpoint):
     checks_reads = False
 
 
-@_missing.delete("/polymarket/{rest:path}", Access.PUBLIC)
-@_missing.post("/polymarket/{rest:path}", Access.PUBLIC)
-@_missing.get("/polymarket/{rest:path}")
+@MISSING.delete("/polymarket/{rest:path}", Access.PUBLIC)
+@MISSING.post("/polymarket/{rest:path}", Access.PUBLIC)
+@MISSING.get("/polymarket/{rest:path}")
 async def refuse(call: Call) -> None:
     """Say that something of Polymarket's does not exist here."""
     raise Problem(404, "not_found", f"/{call.path['rest']} does not exist on this exchange")
@@ -54,4 +54,4 @@ def clob_routes(services: Services) -> list[Route]:
     """Return the routes to them."""
     data = [DataEndpoint(one, services) for one in data_routes.operations.all]
     clob = [ClobEndpoint(one, services) for one in OPERATIONS]
-    return routes_of([*data, *clob, *(MissingEndpoint(one, services) for one in _missing.all)])
+    return routes_of([*data, *clob, *(MissingEndpoint(one, services) for one in MISSING.all)])
