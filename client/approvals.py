@@ -1,7 +1,5 @@
 """What an owner allows a broker, such as an exchange's web server."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from quorumbook.node.domain.rights import Rights

@@ -3,8 +3,8 @@
 An argument that passes can still break a rule of the exchange, which then rejects the command.
 """
 
-from __future__ import annotations
-
+import re
+from annotationlib import Format, get_annotations
 from collections.abc import Awaitable, Callable, Coroutine, Iterable
 from dataclasses import is_dataclass
 from datetime import datetime
@@ -186,11 +186,20 @@ def acceptor_of(method: Callable[..., object]) -> Callable[..., Iterable[Any]]:
     return check
 
 
+def annotation_texts(annotated: Callable[..., object]) -> dict[str, str]:
+    """Return the annotations of a function's arguments, or of a record's fields, as text.
+
+    Their values would not do, because an alias such as `MarketId` decides the rule. Only the text
+    of a named tuple's field has the name of a module, which is left out.
+    """
+    texts = get_annotations(annotated, format=Format.STRING)
+    return {name: re.sub(r"\w+\.", "", text) for name, text in texts.items() if name != "return"}
+
+
 def _rules_of_method(method: Callable[..., object]) -> dict[str, Rule]:
     return {
         name: rule_of(name, annotation, method.__name__)
-        for name, annotation in method.__annotations__.items()
-        if name != "return"
+        for name, annotation in annotation_texts(method).items()
     }
 
 
@@ -247,13 +256,9 @@ def check_kind(record: object, kind: type, name: str) -> None:
 
 @cache
 def _rules_of(kind: type) -> dict[str, Rule]:
-    said = {
-        field: annotation if isinstance(annotation, str) else annotation.__forward_arg__
-        for field, annotation in kind.__annotations__.items()  # Named tuples keep a ForwardRef.
-    }
     return {
         field: rule_of(field, annotation)
-        for field, annotation in said.items()
+        for field, annotation in annotation_texts(kind).items()
         if not annotation.startswith("InitVar")
     }
 

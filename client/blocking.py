@@ -4,8 +4,6 @@ Each method is named here so that editors and type checkers know it. Its descrip
 asynchronous method.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Coroutine
 from functools import update_wrapper, wraps
 from typing import Any, Concatenate, Protocol

@@ -1,7 +1,5 @@
 """The asynchronous client."""
 
-from __future__ import annotations
-
 import random as randomness
 from collections.abc import Callable, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Shows records with the names of their choices, and amounts in USDC and shares."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from decimal import Decimal
 from enum import IntEnum

@@ -4,8 +4,6 @@
 been executed.
 """
 
-from __future__ import annotations
-
 import reprlib
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Describes events that were missing from a stream."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

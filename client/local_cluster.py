@@ -1,7 +1,5 @@
 """Finds the nodes and the vault of a cluster on this machine, in the folder of `quorumbook up`."""
 
-from __future__ import annotations
-
 import json
 import os
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The thread in which a blocking client runs its asynchronous one."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

@@ -1,7 +1,5 @@
 """Decodes the names of events, markets and outcomes."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

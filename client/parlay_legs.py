@@ -1,7 +1,5 @@
 """The legs of a parlay, and the price that follows from them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from math import prod
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Previews show what an order would do, without placing it."""
 
-from __future__ import annotations
-
 import struct
 from decimal import Decimal
 from typing import NamedTuple

@@ -1,9 +1,7 @@
 """Queries of the exchange's current state."""
 
-from __future__ import annotations
-
 from functools import partial
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import QueryRefusedError
@@ -25,7 +23,9 @@ from quorumbook.client.record_types.parlay_records import (
     parse_house,
     parse_parlays,
 )
+from quorumbook.client.streams.answers import Answer
 from quorumbook.client.streams.book_view import BookView
+from quorumbook.client.streams.reader import Reader
 from quorumbook.client.units import (
     EventId,
     MarketId,
@@ -44,10 +44,6 @@ from quorumbook.node.domain.withdrawal_terms import FIRST_RULES
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.command_frames import CommandFrames
 from quorumbook.node.protocol.encoding import encode_preview
-
-if TYPE_CHECKING:
-    from quorumbook.client.streams.answers import Answer
-    from quorumbook.client.streams.reader import Reader
 
 _LIMIT_SHIFT: Final = 32
 _PAGE_MAX: Final = 1 << 20

@@ -1,7 +1,5 @@
 """The client for programs without asyncio."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from quorumbook.client.blocking import (

@@ -1,7 +1,5 @@
 """The span that commands belong to: the program's own, of OpenTelemetry or of a W3C header."""
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Text and decimals are in USDC and shares, and exact. Floats are refused, because
 0.3.
 """
 
-from __future__ import annotations
-
 from decimal import Context, Decimal, DecimalException, Inexact, InvalidOperation
 from typing import Final, SupportsIndex
 

@@ -7,8 +7,6 @@ await registry.register(said, wallet.sign(said))
 async with Client(addresses, key) as client: ...
 """
 
-from __future__ import annotations
-
 import random as randomness
 import time
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """Probes that report a simulated node's internal events to the invariants."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.committed_log import Applied

@@ -1,7 +1,5 @@
 """Workloads of a bookmaker: it lists matches, bets for the traders, and answers as the house."""
 
-from __future__ import annotations
-
 from random import Random
 
 from quorumbook.chaos.workloads.knowledge import Knowledge

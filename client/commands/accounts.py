@@ -1,19 +1,15 @@
 """Subaccounts, transfers, withdrawals, agents and safeguards of one owner."""
 
-from __future__ import annotations
-
 import time
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import check_fields, checked
+from quorumbook.client.commands.order_entry import CommandSender
+from quorumbook.client.replies import Reply
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import AccountMode, Scope, StopReason
 from quorumbook.node.domain.units import MAX_SUPPLY
-
-if TYPE_CHECKING:
-    from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.replies import Reply
 
 
 class Budget(NamedTuple):

@@ -1,13 +1,14 @@
 """Commands of operators. Staff and other narrow roles may send some of them."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Final, NamedTuple
+from collections.abc import Iterable
+from typing import Final, NamedTuple
 
 from quorumbook.client.arguments import check_fields, check_kind, checked, rule_of
+from quorumbook.client.commands.order_entry import CommandSender
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.market_rules import key_number
 from quorumbook.client.record_types.key_records import VoteRecord
+from quorumbook.client.replies import Reply
 from quorumbook.client.units import (
     EventId,
     MarketId,
@@ -27,6 +28,7 @@ from quorumbook.node.domain.event_results import (
     winner_bits,
 )
 from quorumbook.node.domain.identifiers import RULES_HASH_SIZE
+from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import (
     AccountMode,
     EventKind,
@@ -37,13 +39,6 @@ from quorumbook.node.domain.terms import (
     Scope,
 )
 from quorumbook.node.domain.vote_ids import id_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.replies import Reply
-    from quorumbook.node.domain.limits import Limit
 
 _MARKET: Final = rule_of("market", "int")
 

@@ -1,7 +1,5 @@
 """Many orders at once: batches, and the legs of a quote."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Iterable
 from dataclasses import InitVar, dataclass

@@ -1,7 +1,5 @@
 """Sends commands in a session and waits for their replies."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Places orders in markets with a taker delay, and finds out what they did."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from typing import Final, NamedTuple

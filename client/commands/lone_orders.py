@@ -8,8 +8,6 @@ So a change to the resend queue or the waiters must be made here too.
 tests/client/test_lone_orders.py compares both paths.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Places, amends and cancels orders, and splits, merges, converts and redeems shares."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from random import Random

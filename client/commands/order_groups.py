@@ -1,17 +1,11 @@
 """Order groups limit how much a set of orders fills within fifteen seconds."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from quorumbook.client.arguments import checked
+from quorumbook.client.commands.order_entry import CommandSender
 from quorumbook.client.errors import ArgumentError
+from quorumbook.client.replies import Reply
 from quorumbook.client.units import Shares, lots_of
 from quorumbook.node.domain import commands
-
-if TYPE_CHECKING:
-    from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.replies import Reply
 
 
 @checked

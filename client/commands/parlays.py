@@ -1,7 +1,5 @@
 """Places parlays and cashes them out, and answers them as the house."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from random import Random
 from typing import Final

@@ -1,7 +1,5 @@
 """The calls that wait for the replies to their commands."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from math import inf

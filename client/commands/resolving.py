@@ -1,23 +1,17 @@
 """Attests and disputes the resolutions of markets, with a resolver's key."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
+from nacl.signing import SigningKey
 
 from quorumbook.client.arguments import check_kind, checked, rule_of
+from quorumbook.client.commands.order_entry import CommandSender
 from quorumbook.client.errors import ArgumentError
+from quorumbook.client.record_types.life_records import TermsRecord
+from quorumbook.client.record_types.records import EventRecord, MarketRecord
+from quorumbook.client.replies import Reply
 from quorumbook.client.units import MarketId, Price, price_units
 from quorumbook.node.domain.identifiers import SIGNATURE_SIZE
 from quorumbook.node.protocol.attestation import attestation_statement, is_attested, terms_digest
 from quorumbook.node.protocol.command_frames import CommandFrames
-
-if TYPE_CHECKING:
-    from nacl.signing import SigningKey
-
-    from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.record_types.life_records import TermsRecord
-    from quorumbook.client.record_types.records import EventRecord, MarketRecord
-    from quorumbook.client.replies import Reply
 
 
 @checked

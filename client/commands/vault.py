@@ -1,23 +1,18 @@
 """Commands and queries about the vault that holds the users' USDC."""
 
-from __future__ import annotations
-
 from enum import IntEnum
-from typing import TYPE_CHECKING
 
 from quorumbook.client.arguments import checked
+from quorumbook.client.commands.order_entry import CommandSender
 from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.record_types import vault_records
 from quorumbook.client.record_types.confirmation_records import (
     ConfirmationRecord,
     parse_confirmation,
 )
+from quorumbook.client.replies import Reply
+from quorumbook.client.streams.reader import Reader
 from quorumbook.node.protocol import messages, refusals
-
-if TYPE_CHECKING:
-    from quorumbook.client.commands.order_entry import CommandSender
-    from quorumbook.client.replies import Reply
-    from quorumbook.client.streams.reader import Reader
 
 
 class Stage(IntEnum):

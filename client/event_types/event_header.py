@@ -1,7 +1,5 @@
 """The fields that every event begins with."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from quorumbook.client.formats.events import HEADER_FIELDS

@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Decodes events, one at a time, when they are needed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from struct import Struct
 from typing import NamedTuple

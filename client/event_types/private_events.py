@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Events of an account: orders, fills and money."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import NamedTuple
 

@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Events of a market, which everybody can follow."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import NamedTuple
 

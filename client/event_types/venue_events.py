@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Events of the exchange as a whole, for brokers and operators."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from quorumbook.client.display import prints

@@ -4,8 +4,6 @@ The recorder keeps these tables. They have migrations of their own, so an older 
 use the others. They stay when old events are removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 

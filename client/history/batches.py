@@ -1,7 +1,5 @@
 """Which settlement batch contains an event, and when that batch reached each stage."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

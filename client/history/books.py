@@ -1,7 +1,5 @@
 """A market's depth at any log index: a saved one, and the changes since."""
 
-from __future__ import annotations
-
 from struct import Struct
 from typing import Final
 

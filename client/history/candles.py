@@ -1,7 +1,5 @@
 """Candles of any width, made of trades or of stored candles of a minute up to a day."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby

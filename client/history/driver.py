@@ -1,7 +1,5 @@
 """What a database driver implements: databases, transactions, claims and their errors."""
 
-from __future__ import annotations
-
 import weakref
 from abc import ABC, abstractmethod
 from collections import deque

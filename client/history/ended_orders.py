@@ -4,8 +4,6 @@ Their index leaves out what the owner has cancelled or replaced, which is nearly
 market maker. It has a migration of its own, and the database keeps it under an older recorder too.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from quorumbook.client.history.database import Transaction

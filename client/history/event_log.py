@@ -1,7 +1,5 @@
 """The events themselves, as the exchange sent them."""
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterator
 from typing import Final

@@ -1,7 +1,5 @@
 """Where a cluster keeps its history."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Final

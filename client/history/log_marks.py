@@ -4,8 +4,6 @@ A cluster that was restored from backups has the same ID, and uses log indexes a
 an entry gets another time then. So one event identifies the whole log up to its index.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Final, NamedTuple
 

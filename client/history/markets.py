@@ -1,7 +1,5 @@
 """The recorded markets: what they have traded, and when they were created and closed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

@@ -1,7 +1,5 @@
 """Which moment a question is about, and whether the history has the events for it."""
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from quorumbook.client.errors import ArgumentError

@@ -5,8 +5,6 @@ would slow the recording of every order. Order IDs rise with time, so a period i
 key.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from quorumbook.client.history.activity import ORDERS_A_BLOCK, has_activity

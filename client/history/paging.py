@@ -1,7 +1,5 @@
 """Long answers, a page at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, NamedTuple
 

@@ -4,8 +4,6 @@ These tables have migrations of their own, so a program that does not know them 
 others. They stay when old events are removed.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final

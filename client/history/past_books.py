@@ -4,8 +4,6 @@ The recorder saves all changed books every 200,000 public events. So one moment 
 many events, and a row of moments either reads on or begins again at a saved book.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from struct import Struct
 from typing import Final

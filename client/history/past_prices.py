@@ -1,7 +1,5 @@
 """The results and prices that `valuation` needs, as they were known at a recorded moment."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Final, NamedTuple

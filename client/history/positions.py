@@ -1,7 +1,5 @@
 """An account's positions: all of them at any moment, or some of them now."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

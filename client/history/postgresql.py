@@ -1,7 +1,5 @@
 """PostgreSQL, by psycopg."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

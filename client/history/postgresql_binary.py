@@ -4,8 +4,6 @@ Rows come out sorted by their first columns. Those are the key, so the server fi
 its index in the cache. Each value has its length before it, which slices fill in for all rows.
 """
 
-from __future__ import annotations
-
 import struct
 from array import array
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ It is the lock of an open transaction, because a pooler would keep that of a ses
 thread renews it. If the renewals stop, the server ends the transaction.
 """
 
-from __future__ import annotations
-
 import threading
 from typing import Final
 

@@ -3,8 +3,6 @@
 Nothing is set for a whole session: with PgBouncer, each transaction can get another one.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import re

@@ -1,7 +1,5 @@
 """Realized profit: its course for one account, and its sum for several."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import groupby
 from typing import Final

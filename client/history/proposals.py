@@ -4,8 +4,6 @@ This table has migrations of its own, so a program that does not know it can sti
 It stays when old events are removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Final
 

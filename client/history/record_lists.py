@@ -1,7 +1,5 @@
 """Selects fills, orders and other records by market and period, and reads a page of them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Any, Final, NamedTuple

@@ -1,7 +1,5 @@
 """What the history answers: prices in units of 0.0001 USDC, sizes in lots, money in micro-USDC."""
 
-from __future__ import annotations
-
 from enum import IntEnum
 from typing import NamedTuple
 

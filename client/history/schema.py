@@ -5,8 +5,6 @@ in nanoseconds. `(log_index, ordinal)` names an event. Large tables are ordered 
 time of the log never goes back, and PostgreSQL partitions them by it.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from quorumbook.client.history.database import Database, DatabaseError, Transaction

@@ -4,8 +4,6 @@ These tables have migrations of their own. So a history without them can be read
 does not know them can still read the others.
 """
 
-from __future__ import annotations
-
 import time
 from typing import Final, NamedTuple
 

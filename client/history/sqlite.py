@@ -1,7 +1,5 @@
 """SQLite: one file, with a write-ahead log so that readers and a writer work at once."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import time

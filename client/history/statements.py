@@ -1,7 +1,5 @@
 """What follows from an account's statement: its cash at a moment, and its disposals."""
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """First in, first out: which shares were disposed of, when they were bought, and for how much."""
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby

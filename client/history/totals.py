@@ -4,8 +4,6 @@ These tables have migrations of their own, so an older program can still use the
 older recorder writes, they are out of date, and queries compute the same answers without them.
 """
 
-from __future__ import annotations
-
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction

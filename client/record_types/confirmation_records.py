@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """The record of how far a node's history is confirmed."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorumbook.client.formats import records as formats

@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Records of keys."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorumbook.client.display import prints

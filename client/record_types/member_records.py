@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """The record of a cluster's member."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorumbook.client.formats import records as formats

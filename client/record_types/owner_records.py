@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Records of withdrawals, trading limits, agents and subaccounts."""
 
-from __future__ import annotations
-
 from typing import Any, Final, NamedTuple
 
 from quorumbook.client.display import prints

@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Records of accounts, positions, orders, markets and events."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import Any, NamedTuple
 

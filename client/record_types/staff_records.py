@@ -2,8 +2,6 @@
 # Change that, and run `python -m quorumbook.node.schema`.
 """Records of market staff, of notes on rules, and of the exchange's own maker."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from quorumbook.client.formats import records as formats

@@ -4,8 +4,6 @@ An honest node's word is not enough by itself. A leader can give it a history th
 which a number stands for another account or market, and replace that history later.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Hashable
 from typing import NamedTuple

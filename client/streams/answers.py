@@ -1,7 +1,5 @@
 """Questions on their way to a node, and what it answers."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, NamedTuple
 

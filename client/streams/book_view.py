@@ -1,7 +1,5 @@
 """An order book in YES or in NO prices."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Two nodes rarely answer at the same log index. So the figures that each trade ch
 Subjects that are missing here, such as orders and positions, are one node's word.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from operator import attrgetter
 from typing import Final, NamedTuple

@@ -1,7 +1,5 @@
 """A reader whose answers two nodes confirm, once commands must be signed."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Awaitable, Callable, Hashable
 from functools import partial

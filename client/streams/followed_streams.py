@@ -1,7 +1,5 @@
 """The streams that a client follows over one connection, and what becomes of what comes."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Says how old a feed is: without that, a quiet market looks like a lost connection."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Final

@@ -1,8 +1,7 @@
 """Follows executions, markets and order books."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import AsyncIterator, Iterator
+from typing import NamedTuple
 
 from quorumbook.client.arguments import checked
 from quorumbook.client.errors import ArgumentError
@@ -10,7 +9,9 @@ from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.event_types.public_events import DepthChanged
 from quorumbook.client.record_types.records import parse_levels
 from quorumbook.client.streams.book_view import BookView
+from quorumbook.client.streams.freshness import Freshness
 from quorumbook.client.streams.order_queues import OrderFeed
+from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.steps import Steps
 from quorumbook.client.streams.subscription import Subscription
 from quorumbook.client.streams.tickers import TickerFeed
@@ -18,12 +19,6 @@ from quorumbook.client.transport.loop_binding import StaysHere
 from quorumbook.client.units import MarketId
 from quorumbook.node.domain.terms import BID
 from quorumbook.node.protocol import messages
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-
-    from quorumbook.client.streams.freshness import Freshness
-    from quorumbook.client.streams.reader import Reader
 
 
 class LocalBook:

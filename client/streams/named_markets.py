@@ -1,7 +1,5 @@
 """The numbers of markets and events that a program calls by their names."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

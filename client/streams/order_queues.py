@@ -1,22 +1,18 @@
 """A market's book, order by order."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Iterable
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from quorumbook.client.display import prints
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.formats.records import BOOKED
 from quorumbook.client.gap import StreamGap
+from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.state_feed import StateFeed
 from quorumbook.client.streams.steps import Steps
 from quorumbook.node.domain.booked import ADDED
 from quorumbook.node.domain.terms import Side
 from quorumbook.node.protocol import messages
-
-if TYPE_CHECKING:
-    from quorumbook.client.streams.reader import Reader
 
 
 @prints(side=Side)

@@ -3,8 +3,6 @@
 Answers to queries, and subscriptions that outlive the connection.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Sequence

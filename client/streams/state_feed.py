@@ -1,21 +1,16 @@
 """A feed that begins with the state as it is, and so needs no past when it goes on elsewhere."""
 
-from __future__ import annotations
-
 import asyncio
-from typing import TYPE_CHECKING
 
 from quorumbook.client.errors import ClientError, SubscriptionRefusedError
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.freshness import Freshness
+from quorumbook.client.streams.reader_interfaces import FeedOwner
+from quorumbook.client.transport.connection import RefusedMessage
 from quorumbook.client.transport.loop_binding import StaysHere
 from quorumbook.node.protocol import refusals
 from quorumbook.node.protocol.encoding import encode_subscribe, encode_unsubscribe
 from quorumbook.node.protocol.event_routes import route_key
-
-if TYPE_CHECKING:
-    from quorumbook.client.streams.reader_interfaces import FeedOwner
-    from quorumbook.client.transport.connection import RefusedMessage
 
 
 class StateFeed(StaysHere):

@@ -1,7 +1,5 @@
 """Iteration over a feed, one awaited step after the other."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Awaitable, Callable
 
 

@@ -1,11 +1,9 @@
 """Follows one stream of events, without gaps or repeated events, also over reconnects."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from quorumbook.client.errors import ClientError, StreamGapError, SubscriptionRefusedError
 from quorumbook.client.event_types.event_header import parse_header
@@ -13,7 +11,9 @@ from quorumbook.client.event_types.events import Event, iterate_events
 from quorumbook.client.formats import messages as formats
 from quorumbook.client.gap import StreamGap
 from quorumbook.client.streams.freshness import Freshness
+from quorumbook.client.streams.reader_interfaces import SubscriptionOwner
 from quorumbook.client.streams.steps import Steps
+from quorumbook.client.transport.connection import RefusedMessage
 from quorumbook.client.transport.loop_binding import StaysHere
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.encoding import encode_subscribe, encode_unsubscribe
@@ -25,10 +25,6 @@ from quorumbook.node.protocol.event_routes import (
     route_key,
     select_events,
 )
-
-if TYPE_CHECKING:
-    from quorumbook.client.streams.reader_interfaces import SubscriptionOwner
-    from quorumbook.client.transport.connection import RefusedMessage
 
 BUFFERED_BYTES_MOST: Final = 64 << 20
 """A consumer that is further behind than this gets an error and not more memory."""

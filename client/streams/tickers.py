@@ -1,22 +1,18 @@
 """Follows the best prices, last fill and volume of markets."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import AsyncIterator
 from decimal import Decimal
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from quorumbook.client.display import price_in_usdc, prints
 from quorumbook.client.formats import messages as formats
+from quorumbook.client.streams.reader import Reader
 from quorumbook.client.streams.state_feed import StateFeed
 from quorumbook.client.streams.steps import Steps
 from quorumbook.node.domain.terms import ASK, BID, MarketState, Side
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.protocol import messages
-
-if TYPE_CHECKING:
-    from quorumbook.client.streams.reader import Reader
 
 
 @prints(state=MarketState, last_side=Side)

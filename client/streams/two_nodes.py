@@ -4,8 +4,6 @@ Once commands are signed, a stolen node cannot write them. But it could lie to a
 key, so that the program signs what the thief wants.
 """
 
-from __future__ import annotations
-
 import asyncio
 import struct
 import time

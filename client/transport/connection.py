@@ -1,7 +1,5 @@
 """One connection to one node: the login, and frames to and fro."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import random

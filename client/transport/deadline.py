@@ -1,7 +1,5 @@
 """Waiting for an answer of the exchange, but not while the program itself stands still."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import Final
 

@@ -6,8 +6,6 @@ in order. Cancels and other commands that only reduce risk are always sent. A gr
 budget cannot be told from one that raises it, so it is dropped too, and its caller must repeat it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.domain import commands

@@ -1,7 +1,5 @@
 """The addresses of a cluster's nodes, which change with its members."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path

@@ -4,8 +4,6 @@ Redirects first, then every address in turn, with a growing pause between rounds
 us in reports the members, so the addresses follow when nodes are replaced.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence

@@ -8,8 +8,6 @@ Shorter timeouts would make all clients log in again at every stall of the leade
 weakest.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from contextlib import suppress

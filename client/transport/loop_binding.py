@@ -1,7 +1,5 @@
 """Where an open client may be used: in the event loop, and so the thread and process, it is in."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import threading

@@ -1,7 +1,5 @@
 """Commands whose bytes no node takes, however often they are sent."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.client.errors import CommandRefusedError

@@ -3,8 +3,6 @@
 Pure bookkeeping.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterator
 from typing import NamedTuple

@@ -7,8 +7,6 @@ seconds, which is well within the five seconds of grace before cancel on disconn
 is quicker if the other nodes have replaced the silent one.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Final

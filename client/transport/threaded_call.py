@@ -1,7 +1,5 @@
 """A call from any thread to an event loop in another one."""
 
-from __future__ import annotations
-
 import asyncio
 import threading
 from collections.abc import Coroutine

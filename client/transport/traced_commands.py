@@ -1,7 +1,5 @@
 """The commands of a session that belong to a span, until they are answered."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import Final

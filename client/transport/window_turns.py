@@ -1,7 +1,5 @@
 """Who waits until the window has room for another command: first come, first served."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import OrderedDict
 from itertools import islice

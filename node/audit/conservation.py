@@ -4,8 +4,6 @@ An independent walk over canonical records with unbounded integers. It knows the
 `docs/contributors/architecture.md` states them, not as the engine computes them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from fractions import Fraction

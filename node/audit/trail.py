@@ -1,7 +1,5 @@
 """The audit's books, read and verified offline, also beside a running node."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, Final, NamedTuple

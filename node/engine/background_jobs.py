@@ -3,8 +3,6 @@
 The oldest job goes first, and gets what timers have left of the entry's budget.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import since

@@ -1,7 +1,5 @@
 """Finds the handler of each command, and checks the role of the key that sent it."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -9,8 +9,6 @@ C code only issues the prefetch instructions. A prefetcher in C would parse clie
 bounds checks.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

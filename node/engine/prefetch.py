@@ -4,8 +4,6 @@ The build replaces each call by the function in `node/_prefetch.h`. A cache line
 an index may be out of range.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from librt.vecs import vec

@@ -1,7 +1,5 @@
 """Answers queries with canonical records and market depth, as bytes. Changes nothing."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Runs expired orders and due timers at the start of each log entry."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

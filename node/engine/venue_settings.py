@@ -1,7 +1,5 @@
 """Sets the venue's limits, fee account and rules version, by an operator's command."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

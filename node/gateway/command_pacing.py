@@ -8,8 +8,6 @@ A cancel of a missing order costs the nodes the same whatever the reply is, so o
 keep a flood of them out of the log.
 """
 
-from __future__ import annotations
-
 import math
 from typing import TYPE_CHECKING, Final
 

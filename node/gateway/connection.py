@@ -3,8 +3,6 @@
 Bytes in through the scanner, frames out, and the steps of the handshake between.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import deque

@@ -5,8 +5,6 @@ all have logged in, the owner with the most connections loses one to an owner wi
 places are kept for operators, stoppers and settlers, who must get in even then.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from ipaddress import IPv6Network
 from typing import TYPE_CHECKING, Final, Protocol

@@ -4,8 +4,6 @@ Only the leader watches. It says in the log that a client is gone; what that mea
 A new leader gives every client the whole grace to find it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.protocol.encoding import encode_session_gone

@@ -1,7 +1,5 @@
 """Heartbeats to all connections, one a period, and the end of those that fell silent."""
 
-from __future__ import annotations
-
 from collections import deque
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """How long a client has said nothing, and what that means."""
 
-from __future__ import annotations
-
 from typing import Final
 
 SILENCES_PER_IDLENESS: Final = 3

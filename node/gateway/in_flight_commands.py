@@ -1,7 +1,5 @@
 """What connections that are gone have said last, as long as it is on its way through the log."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Tells clients who the members are, and takes an operator's requests to change them."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Final
 

@@ -4,8 +4,6 @@ One read from a socket can hold ten thousand of them, and after a change of lead
 clients log in at once. So they are served a few at a time, in round robin by client.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """Keys and brokers that owners approve with a signature of their wallet, before any login."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Final, NamedTuple
 

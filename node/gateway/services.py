@@ -1,7 +1,5 @@
 """The parts of the gateway that every connection works with, and which one serves a message."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Logins: who may, for what, and the sessions that are opened through the log for them."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Examples are answering a query, searching past events and answering a TLS handsh
 them at once would keep the node from its peers until those elect another leader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 

@@ -3,8 +3,6 @@
 A connection counts from its first packet, and has one deadline for handshake and login together.
 """
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 from collections.abc import Callable

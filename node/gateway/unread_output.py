@@ -5,8 +5,6 @@ thousand times as much. What all followers of a stream get is one piece of memor
 Behind TLS each of them has its own.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

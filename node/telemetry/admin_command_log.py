@@ -1,7 +1,5 @@
 """Acts of operators, resolvers and brokers, as the log has them: the same lines on every node."""
 
-from __future__ import annotations
-
 from struct import Struct
 from typing import TYPE_CHECKING, Final
 

@@ -1,7 +1,5 @@
 """What is to be audited, on its way to its file: in order, in a thread, and never without bound."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter, deque
 from collections.abc import Callable, Mapping

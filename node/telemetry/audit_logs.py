@@ -3,8 +3,6 @@
 They are separate, so that a flood of logins cannot push admin commands out of the size limit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final

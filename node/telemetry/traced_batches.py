@@ -1,7 +1,5 @@
 """The traced commands in each settlement batch, linked to it once the vault has it."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final, NamedTuple

@@ -1,7 +1,5 @@
 """Adds the fills of traced orders to their traces, each with a link to its batch."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Iterator
 from struct import Struct

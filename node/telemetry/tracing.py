@@ -4,8 +4,6 @@ Nothing is looked for in a log entry: a traced command waits beside its connecti
 passes, and takes the times of its entry from `StageClock`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final, NamedTuple

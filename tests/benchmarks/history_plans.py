@@ -5,8 +5,6 @@ the buffers and the time of each question. Then it removes a month, moves one, a
 while fills are recorded and read. It fails if a route reads too much or a fill waits too long.
 """
 
-from __future__ import annotations
-
 import subprocess
 import tempfile
 import time

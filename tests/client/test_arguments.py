@@ -18,7 +18,7 @@ from quorumbook.client import (
     Reply,
 )
 from quorumbook.client.approvals import ApprovalTerms
-from quorumbook.client.arguments import rule_of
+from quorumbook.client.arguments import annotation_texts, rule_of
 from quorumbook.client.commands.accounts import Budget
 from quorumbook.client.commands.administration import TradingLimits
 from quorumbook.client.commands.resolving import Attestation
@@ -45,11 +45,7 @@ FITTING = (
 def commands_of(client: Client) -> dict[str, dict[str, str]]:
     """Return every coroutine of the client's parts, with its arguments' annotations."""
     return {
-        f"{part}.{name}": {
-            argument: annotation
-            for argument, annotation in getattr_static(kind, name).__annotations__.items()
-            if argument != "return"
-        }
+        f"{part}.{name}": annotation_texts(getattr_static(kind, name))
         for part in PARTS
         for kind in (type(getattr(client, part)),)
         for name in dir(kind)

@@ -1,7 +1,5 @@
 """Parlays, heartbeats and rate factors through the SDK and the gateway."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager

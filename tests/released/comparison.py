@@ -3,8 +3,6 @@
 Every function yields a sentence for each broken promise, and nothing for what was only added.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import zip_longest

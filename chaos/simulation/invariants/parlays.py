@@ -1,7 +1,5 @@
 """An invariant of parlays, from the events alone."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from math import floor, prod
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Parlays in a protected exchange, where each of their commands needs another key."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 from functools import partial

@@ -1,7 +1,5 @@
 """Questions about the past: fills, orders, candles, positions, profit, books."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 from typing import Final, Self

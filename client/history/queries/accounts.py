@@ -1,7 +1,5 @@
 """Queries about accounts: cash, positions and profit."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 

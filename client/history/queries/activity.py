@@ -1,7 +1,5 @@
 """One list of all that has happened to some accounts: their entries, and their ended orders."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final

@@ -1,7 +1,5 @@
 """Lists of fills, orders and other records, and single ones of them."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from functools import partial

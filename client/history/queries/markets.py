@@ -1,7 +1,5 @@
 """Queries about markets: prices, volumes and books."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from quorumbook.client.errors import ArgumentError

@@ -1,7 +1,5 @@
 """The transaction in which each query of `History` runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

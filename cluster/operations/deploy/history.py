@@ -4,8 +4,6 @@ DATA/history/   history.db, unless it is elsewhere: then its `address` (0600); t
 DATA/keys/      history.key, with which the recorder reads
 """
 
-from __future__ import annotations
-
 import os
 from contextlib import closing
 from pathlib import Path

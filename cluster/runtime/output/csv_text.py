@@ -4,8 +4,6 @@ A text that begins like a formula would become one, and a number of more than 15
 its last ones. Both are written so that they stay text.
 """
 
-from __future__ import annotations
-
 from typing import Any, Final
 
 from quorumbook.client.history.records import PastOrder

@@ -1,7 +1,5 @@
 """Finds the cluster that a program works with."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """Files in a bucket of S3, or of a server that speaks its protocol. The only user of obstore."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta

@@ -5,8 +5,6 @@ the cost of a purchase, and are taken off what a sale brings. Divisions round do
 stays with the shares that are left, so that nothing is lost in the end.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final, NamedTuple
 

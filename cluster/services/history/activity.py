@@ -1,7 +1,5 @@
 """Keeps the tables that `client.history.activity` describes."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial

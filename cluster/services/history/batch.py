@@ -1,7 +1,5 @@
 """The statements of one transaction, collected before it begins."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 
 from quorumbook.client.history.database import Database, Transaction

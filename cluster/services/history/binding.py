@@ -1,7 +1,5 @@
 """Ties a database to one cluster and its log, and tells its readers when that no longer holds."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Keeps the sums for each day that `History.revenue` reads."""
 
-from __future__ import annotations
-
 from operator import add
 from typing import Final
 

@@ -4,8 +4,6 @@ A market's first trade on a day adds its earlier days that are missing. So this 
 migration, and an older recorder may write meanwhile: readers take the hours after the last day.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Final
 

@@ -4,8 +4,6 @@ Each method takes whole frames in log order. Reading them here takes most of a r
 there are no objects for single events.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from struct import Struct

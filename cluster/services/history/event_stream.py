@@ -1,7 +1,5 @@
 """All events of a feed, from a position on, at the pace at which they are recorded."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Final
 

@@ -4,8 +4,6 @@ The setting is in the database, so every recorder follows it. The orders are fou
 which keeps their events: an index would cost each order time and space.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 

@@ -4,8 +4,6 @@ DRAFT is beside the result. It has the rows so far, and a state that says where 
 is behind that, from an export that was killed, is written again.
 """
 
-from __future__ import annotations
-
 import csv
 import os
 import time

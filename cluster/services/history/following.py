@@ -1,7 +1,5 @@
 """Takes the events of one connection, and writes those that are complete."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What a recorder and a publisher tell Prometheus."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Final
 

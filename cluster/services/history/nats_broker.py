@@ -7,8 +7,6 @@ The last message says where to go on. Retention limits can delete it, so a bookm
 kept in one more stream. It may be some messages old: the sequences say how many.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager, suppress

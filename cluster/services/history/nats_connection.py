@@ -1,7 +1,5 @@
 """Connects to NATS with credentials and TLS, and tells a wrong setup from an outage."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import ssl

@@ -5,8 +5,6 @@ A month that is over never changes: it is copied, and foreign tables of `postgre
 place of its partitions. Over several servers, its rows are divided by market or account.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial

@@ -1,7 +1,5 @@
 """Monthly partitions of the large tables in PostgreSQL."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Final

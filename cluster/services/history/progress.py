@@ -1,7 +1,5 @@
 """How far a recorder or a publisher is, for its metrics."""
 
-from __future__ import annotations
-
 import time
 
 

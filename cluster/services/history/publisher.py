@@ -4,8 +4,6 @@ Another broker only has to implement `Broker`. The broker itself says what it ha
 event must be in the history: otherwise the broker has the events of another log.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Sequence

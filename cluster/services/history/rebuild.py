@@ -1,7 +1,5 @@
 """Records from saved logs, without the exchange: into a new database, or one that has a gap."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path

@@ -5,8 +5,6 @@ recorder goes on from what the database says. A slow or lost database never slow
 nodes keep the events until they are asked for.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Final

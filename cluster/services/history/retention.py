@@ -5,8 +5,6 @@ positions that have shares, whose purchases are kept for tax reports. The order 
 are saved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from itertools import groupby
 from struct import Struct

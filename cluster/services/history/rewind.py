@@ -4,8 +4,6 @@ Balances and positions cannot be computed backwards. So the tables are copied an
 events that the cluster still has are recorded again from the copy.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Callable, Iterator

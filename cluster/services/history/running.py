@@ -1,7 +1,5 @@
 """The processes of a recorder and a publisher."""
 
-from __future__ import annotations
-
 import gc
 import sys
 from functools import partial

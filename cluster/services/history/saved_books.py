@@ -1,7 +1,5 @@
 """Saves the depth of markets now and then, so that that of any moment is found soon."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from struct import Struct

@@ -1,7 +1,5 @@
 """Keeps the totals of accounts, and the counts of users, that `client.history.totals` describes."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from functools import partial

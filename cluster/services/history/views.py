@@ -1,7 +1,5 @@
 """What the history answers, as JSON types and as tables for people."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 

@@ -5,8 +5,6 @@ be decoded while the database works on a batch. Each transaction checks that the
 where its events begin, so that none is ever recorded twice, out of order or not at all.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor

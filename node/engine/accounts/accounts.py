@@ -3,8 +3,6 @@
 Also tells which key may act for which account.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from blake3 import blake3

@@ -5,8 +5,6 @@ would use up the budget without buying. A sale counts at the larger of price and
 whoever sells at 0.01 may give away 0.99.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

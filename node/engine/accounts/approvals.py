@@ -7,8 +7,6 @@ The bytes of that key are a hash with the owner's nonce. If they were known in a
 could register them first and block the approval.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from blake3 import blake3

@@ -1,7 +1,5 @@
 """Cancels a client's orders when its connection is gone, or when its dead man's switch runs out."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -3,8 +3,6 @@
 Its key is not revoked, so the owner can renew it, and what it has spent still counts then.
 """
 
-from __future__ import annotations
-
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import MAX_SUPPLY

@@ -8,8 +8,6 @@ Such a tag needs no field in an order, and no index that every order would pay f
 switch would not do, because it covers a whole account.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -1,7 +1,5 @@
 """Registers and revokes keys, by an operator's command."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -4,8 +4,6 @@ The wallet's signature is not verified here. The leader verifies it before the c
 log. Once signatures are required, the venue does too: see `authority.signed_writes`.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -3,8 +3,6 @@
 They restrict trading, set up a market in which nobody has traded yet, or follow a match.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

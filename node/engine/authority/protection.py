@@ -3,8 +3,6 @@
 See `quorumbook.node.domain.role_table` for what changes with it.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -4,8 +4,6 @@ A vote for a result is a signature. A key has at most one for each market, becau
 replaces it. So the work here grows only with an event's markets, and with the people who may sign.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -3,8 +3,6 @@
 Nothing here changes the state.
 """
 
-from __future__ import annotations
-
 from blake3 import blake3
 from librt.strings import BytesWriter, read_i64_le
 from mypy_extensions import i64

@@ -6,8 +6,6 @@ because the other outcomes trade meanwhile. Each elimination and the winner coun
 collateral may belong to other people by then. A correction counts once in any 24 hours.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -3,8 +3,6 @@
 Staff vote in the same way, and need one other person. Their votes never count for a quorum.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

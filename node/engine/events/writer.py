@@ -3,8 +3,6 @@
 In the engine, only this module knows how an event is laid out.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

@@ -1,7 +1,5 @@
 """Packs markets and events into archived records, and unpacks them for queries."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, read_i64_le, write_i64_le
 from mypy_extensions import i64
 

@@ -4,8 +4,6 @@ The markets of a pool go together: one market, or all of an exclusive event. Wit
 until the batch with their last payouts is final. Rules 3 and later archive.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from typing import Final
 

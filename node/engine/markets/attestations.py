@@ -4,8 +4,6 @@ After a restore, another market can have the number of a lost one. Its attestati
 backup, and one stolen key could send them again.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

@@ -12,8 +12,6 @@ for almost nothing. The market waits only a limited time for cancelled orders to
 who keeps cancelling could keep it shut.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -1,7 +1,5 @@
 """Finds the auction price: the one at which most is traded and the smallest imbalance remains."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import since

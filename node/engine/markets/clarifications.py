@@ -5,8 +5,6 @@ orders and takes the exchange's maker out. Programs show a note's text only once
 hash.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

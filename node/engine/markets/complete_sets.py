@@ -1,7 +1,5 @@
 """Complete sets: splits cash into YES and NO, and merges them again."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Creates events and markets."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

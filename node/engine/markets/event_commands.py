@@ -3,8 +3,6 @@
 Each is one vote. Its check runs with every vote, so nobody confirms what would be rejected.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -4,8 +4,6 @@ The signature or the proposal has halted them, and has deleted every timer that 
 So only a halted market or a placeholder needs this check before it opens.
 """
 
-from __future__ import annotations
-
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain import since, terms
 from quorumbook.node.domain.event_steps import parts_of

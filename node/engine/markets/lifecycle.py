@@ -4,8 +4,6 @@ CREATED, then OPEN and HALTED as often as needed, CLOSED, then RESOLVED or VOIDE
 come before OPEN.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

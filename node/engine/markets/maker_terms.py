@@ -3,8 +3,6 @@
 The maker reads these records, so a new market needs no file on the maker's server.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -3,8 +3,6 @@
 One outcome of an exclusive event can settle all of them, so the strictest terms count for each.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

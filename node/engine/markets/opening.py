@@ -1,7 +1,5 @@
 """Opens a market, by command or by timer: at once, or by ending its auction."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -5,8 +5,6 @@ outage of the nodes, and none of them has to notice or to admit it. While the no
 run on, even if web processes or resolvers are down.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -8,8 +8,6 @@ and so lowers what is owed by m - 1, which is what it pays; YES of all outcomes 
 An outcome that is settled at 0 cannot win, so since rules 9 the same holds among the others.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

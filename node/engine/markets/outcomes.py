@@ -1,7 +1,5 @@
 """The outcomes of an exclusive event: splits new ones from "other", and names the winner."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

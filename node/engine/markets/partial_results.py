@@ -4,8 +4,6 @@ In an exclusive event, that eliminates outcomes. A closed market never opens aga
 is only halted until its result is final. A wrong elimination can then be withdrawn.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

@@ -1,7 +1,5 @@
 """Pays out the positions of resolved markets."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

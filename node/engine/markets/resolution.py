@@ -10,8 +10,6 @@ or decided, only operators decide.
 The same price starts no new window, or one resolver could delay a result for ever.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Keeps the record of a pending resolution until the resolution is final."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import since, terms

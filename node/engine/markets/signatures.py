@@ -4,8 +4,6 @@ The first signature stops whatever could exploit it, in the same command. So no 
 that, and a vote that is rejected has changed nothing. The markets stay halted however it ends.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -5,8 +5,6 @@ resolver has a say in them, and they are no legs of parlays. So staff can neithe
 what a feed decides.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -1,7 +1,5 @@
 """Trading hours: timers that open and close a market, and cancel its resting orders."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -4,8 +4,6 @@ Such a command is one vote, and changes every market or none. It names the marke
 has seen, so a vote that waits cannot reach others. Its work grows in line with the event's markets.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -3,8 +3,6 @@
 Nothing opens here. Somebody may have read the result, so ending the halt is a step of its own.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

@@ -3,8 +3,6 @@
 The market opens again by a timer.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

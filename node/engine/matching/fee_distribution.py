@@ -1,7 +1,5 @@
 """Distributes the fees of a fill: the maker's rebate, and the rest to the fee account."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.engine.records.order import Order

@@ -5,8 +5,6 @@ A bid is a BUY_YES or a SELL_NO, an ask a SELL_YES or a BUY_NO. Two buyers fund 
 taker gets the better price.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import since

@@ -4,8 +4,6 @@ The fill that would exceed the limit is cut so that it reaches the limit exactly
 triggered: a background job cancels its orders, and it takes no new ones until it is reset.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

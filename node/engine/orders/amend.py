@@ -4,8 +4,6 @@ The new size includes what has filled already, so an amendment that arrives late
 than it says. All checks come before the first change.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Checks a broker's command against the approval in the slot that the command names."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

@@ -3,8 +3,6 @@
 Each handler makes every check before the first change and returns a `Code`.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -4,8 +4,6 @@ A command closes a limited number of orders at once. The others are marked as pe
 trade no more, and a background job removes them. All checks come before the first change.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

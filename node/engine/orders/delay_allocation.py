@@ -8,8 +8,6 @@ Allocations name owners and not orders, because makers replace their orders ever
 only the orders that rested before would not do: the second wallet rests first, and withdraws later.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

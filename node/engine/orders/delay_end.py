@@ -3,8 +3,6 @@
 This runs after the commands of a log entry, so a maker's cancel in the same entry is in time.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

@@ -1,7 +1,5 @@
 """Matches an order at the end of its taker delay, within the allocations that it got on arrival."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import terms

@@ -4,8 +4,6 @@ Released clients know no newer codes. So a rejection that they can meet has a re
 minus the nanoseconds of the delay in `filled`.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

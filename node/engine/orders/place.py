@@ -4,8 +4,6 @@ Checks run in the order of the codes. They change nothing in the state, but may
 reduce the order to what it can have. Money and shares are checked last.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i16, i32, i64
 
 from quorumbook.node.domain import limits, since, terms

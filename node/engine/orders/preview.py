@@ -4,8 +4,6 @@ The same checks run, and the same ledger moves money, on copies of the account a
 that belong to no page and no book. Resting orders are read where they are.
 """
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i16, i64
 

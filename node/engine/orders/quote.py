@@ -5,8 +5,6 @@ moves both sides of many markets at once, and is never seen with half a quote. S
 trade on arrival, every check can come before the first change.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

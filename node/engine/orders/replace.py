@@ -6,8 +6,6 @@ fill more than it says. They also never pay more than the cap on their fee: what
 paid counts, unless the new one is larger.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Names the house, and executes its answers to bids and sales."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

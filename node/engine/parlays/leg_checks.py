@@ -3,8 +3,6 @@
 If a leg is the cause of a rejection, `result` is its position, from 1.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import terms

@@ -3,8 +3,6 @@
 Both are ordinary orders in the parlay's market, so funds, budgets and cancels work as usual.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -1,7 +1,5 @@
 """Gives parlays the results of their legs, and ends them."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

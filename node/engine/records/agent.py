@@ -1,7 +1,5 @@
 """The budget of an agent: a key that trades for somebody else's account."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from librt.strings import BytesWriter, write_i64_le

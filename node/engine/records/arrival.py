@@ -1,7 +1,5 @@
 """What is decided about a waiting order when it arrives. Nobody can change it during the wait."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """A background job, and the queue of those that wait, numbered without gaps."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

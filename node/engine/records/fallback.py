@@ -1,7 +1,5 @@
 """What the fallback price of an open market follows from. A frozen vault pays that price."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

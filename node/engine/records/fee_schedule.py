@@ -4,8 +4,6 @@ An order names its schedule. So a change of fees never makes its collateral too 
 longer in a deeper book.
 """
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, read_i64_le, write_i64_le
 from mypy_extensions import i64
 

@@ -3,8 +3,6 @@
 One 64-bit read or write costs as much as a 32-bit one, and mixes no types.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i16_le, read_i32_le, write_i64_le

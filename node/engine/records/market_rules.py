@@ -1,7 +1,5 @@
 """A market's trading rules (fees, tick size, limits), its trading hours and its terms."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i64_le, write_i32_le, write_i64_le

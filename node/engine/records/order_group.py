@@ -1,7 +1,5 @@
 """An order group: orders of one account that together fill a limited number of lots per window."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from librt.strings import BytesWriter, read_i64_le, write_i64_le

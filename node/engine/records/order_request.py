@@ -1,7 +1,5 @@
 """An order request: the terms of an order before the order exists."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -3,8 +3,6 @@
 A parlay is a market between one bettor, who holds YES, and the house, which holds NO.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i64_le, write_i64_le

@@ -5,8 +5,6 @@ is split: a command copies a small part of the entries at most. `tests.benchmark
 million accounts.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 PARTS: Final = 256

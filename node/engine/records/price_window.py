@@ -10,8 +10,6 @@ there is no window, because only the band is set, a slice is a second.
 An average by volume would not do, because in a quiet market one small trade is all the volume.
 """
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, read_i64_le, write_i64_le
 from mypy_extensions import i64
 

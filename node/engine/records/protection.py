@@ -1,7 +1,5 @@
 """The protection of an exchange, its need for signatures, and the votes that wait for a quorum."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

@@ -1,7 +1,5 @@
 """A replica report: what the settler of one replica has seen on the chain."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

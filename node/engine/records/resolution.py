@@ -1,7 +1,5 @@
 """A pending resolution: the proposed result of a market, and who has attested what."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

@@ -1,7 +1,5 @@
 """Restrictions: kill switches, pauses, trading limits, rate limits and pending cancels."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

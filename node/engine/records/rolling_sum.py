@@ -1,7 +1,5 @@
 """A sum over a rolling time window, kept in a few numbers."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i64_le, write_i64_le

@@ -1,7 +1,5 @@
 """The records of market staff, the notes on rules, and the terms of the exchange's own maker."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

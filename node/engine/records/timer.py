@@ -5,8 +5,6 @@ behind. Entries are ordered by (due_ns, id). This order is total, so entries run
 however the heap grew.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

@@ -1,7 +1,5 @@
 """Rate limits as token buckets. They count the tokens used, which time pays back."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

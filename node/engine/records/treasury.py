@@ -1,7 +1,5 @@
 """The treasury: money that belongs to no account, and the counters that give out ids."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

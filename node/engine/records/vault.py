@@ -1,7 +1,5 @@
 """The vault: what the venue knows about the contract that holds its money."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i32_le, write_i64_le

@@ -1,7 +1,5 @@
 """A vault account: an owner's net positions in the vault, and changes since the last batch."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

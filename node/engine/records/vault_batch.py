@@ -1,7 +1,5 @@
 """A settlement batch, kept with its signatures until it is final on the chain."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i64_le, write_i16_le, write_i32_le, write_i64_le

@@ -5,8 +5,6 @@ They are in no order group, and self-trade prevention never cancels them: either
 withdraw during the wait.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, read_i64_le, write_i64_le

@@ -3,8 +3,6 @@
 One number moves the end of every window, however many there are.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i64_le

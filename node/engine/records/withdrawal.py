@@ -1,7 +1,5 @@
 """Withdrawal requests that wait for an answer, their terms, and how many each owner has made."""
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

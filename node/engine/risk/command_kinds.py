@@ -4,8 +4,6 @@ A new command for an account is restricted until it is listed here: it may add r
 cannot send it.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

@@ -5,8 +5,6 @@ operator's kill switch on an owner's account also covers its subaccounts. A stop
 operator's.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

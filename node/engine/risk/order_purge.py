@@ -1,7 +1,5 @@
 """Cancels all orders of an account, key or session: marks them at once, removes them later."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import rights, terms

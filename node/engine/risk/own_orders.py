@@ -5,8 +5,6 @@ The approval in slot 0 is no such agent: with it, the owner trades on a broker's
 Otherwise an order for 0.01 shares could cancel all of the owner's, through self-trade prevention.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import since

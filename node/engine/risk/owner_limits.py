@@ -4,8 +4,6 @@ Each account has its own limits, but subaccounts cost nothing. With 64 of them, 
 store 65 times as much in the memory of every node.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -1,7 +1,5 @@
 """Checks if a trader may send a command at all: agent's rights, rate limit, kill switches."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout

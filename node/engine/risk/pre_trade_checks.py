@@ -3,8 +3,6 @@
 They run after the order's own terms are checked, so that nothing here overflows.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -1,7 +1,5 @@
 """Limits how many commands per second an owner or an agent may send."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

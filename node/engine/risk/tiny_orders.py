@@ -7,8 +7,6 @@ One owner's tiny orders can use up a tenth of that limit. `is_tiny` says which o
 Tiny orders must count towards that limit, or one command could cause unbounded work.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -3,8 +3,6 @@
 Limits of an owner's account also cover its subaccounts, so a second account is no way out.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

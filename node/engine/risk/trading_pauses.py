@@ -7,8 +7,6 @@ After a change of leader the venue can be post-only for a while: market makers w
 well, and can update their prices before anybody trades at old ones.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

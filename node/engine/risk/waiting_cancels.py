@@ -3,8 +3,6 @@
 They are marked here, and closed at the end of the log entry. Nothing that an owner can do counts.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain import terms

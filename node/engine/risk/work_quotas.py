@@ -10,8 +10,6 @@ replicas for a second, and a trader with a cent can send it. So an owner who has
 of an entry waits for the next one.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

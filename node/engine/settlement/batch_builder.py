@@ -5,8 +5,6 @@ so one log entry may seal several. With version 3 of the vault, what is full bec
 only the timer closes the batch.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter

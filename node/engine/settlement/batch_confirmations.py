@@ -1,7 +1,5 @@
 """Binds a vault, collects the replicas' signatures of a batch, and records when it is final."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i16_le, read_i64_le

@@ -5,8 +5,6 @@ docs/auditors/vault-accounting.md has the layout, and says why the sums that are
 correct.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i16_be, write_i32_be, write_i64_be

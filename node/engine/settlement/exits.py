@@ -6,8 +6,6 @@ owner's accounts hold them. So shares are gathered in the owner's account, pairs
 free money is withdrawn, again and again until the owner makes a new deposit.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

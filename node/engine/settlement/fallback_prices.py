@@ -15,8 +15,6 @@ never changes a start, so results scale as they would without it, and no traded 
 late outcome never pays more than its share.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -10,8 +10,6 @@ The other half is for what cannot be known: another price of an instruction, a p
 limit, or a mistake in a constant.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.vecs import vec

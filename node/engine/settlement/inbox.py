@@ -4,8 +4,6 @@ So no single node, and no chain node that lies to it, can credit anybody. Replic
 raise an alarm and never stop trading.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_be, read_i64_le

@@ -4,8 +4,6 @@ A piece has the format of a batch's payload. Only its bytes are limited, because
 executes it. Small pieces keep the work in one log entry bounded.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

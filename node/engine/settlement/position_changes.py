@@ -3,8 +3,6 @@
 Nothing here is called unless a vault is bound.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

@@ -4,8 +4,6 @@ Without settlers, the nodes do not learn of exits or of a freeze, which anybody 
 after an exit. Trades after a freeze would be void.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from mypy_extensions import i64

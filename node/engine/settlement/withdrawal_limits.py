@@ -4,8 +4,6 @@ Since rules 4 a request has a minimum and may have a fee, and an owner has a num
 day. The venue itself opens the withdrawals of an exit, so none of this applies to them.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

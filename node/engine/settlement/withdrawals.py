@@ -3,8 +3,6 @@
 So does the fee: a request that is not paid costs nothing.
 """
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

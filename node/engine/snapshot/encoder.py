@@ -5,8 +5,6 @@ shelves with a changed page are hashed again. The ledger digest is the same over
 money and orders. Both can also be computed from pages without a venue.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections.abc import Iterable
 from typing import Final

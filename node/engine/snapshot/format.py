@@ -1,7 +1,5 @@
 """The size of each kind of record in a snapshot."""
 
-from __future__ import annotations
-
 from quorumbook.node.domain import limits, records, vault_records
 from quorumbook.node.domain.genesis import newer_rules
 

@@ -4,8 +4,6 @@ Loading an order mostly waits for memory, like placing one. So the steps of `Upc
 each for a whole page of orders before the next step begins.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

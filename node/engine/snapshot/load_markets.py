@@ -1,7 +1,5 @@
 """Loads the trading hours, terms, keys, pauses and resolutions of markets."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

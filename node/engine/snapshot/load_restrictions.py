@@ -1,7 +1,5 @@
 """Loads agents' budgets, trading limits, kill switches and rate limits."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

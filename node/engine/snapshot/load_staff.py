@@ -1,7 +1,5 @@
 """Loads the records of market staff, the notes on rules, and the terms of the exchange's maker."""
 
-from __future__ import annotations
-
 from librt.strings import read_i64_le
 from mypy_extensions import i64
 

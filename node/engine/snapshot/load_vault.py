@@ -1,7 +1,5 @@
 """Loads the vault, its accounts and its batches."""
 
-from __future__ import annotations
-
 from librt.strings import read_i16_le, read_i64_le
 from mypy_extensions import i64
 

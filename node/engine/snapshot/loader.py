@@ -1,7 +1,5 @@
 """Loads a snapshot: turns records into objects, each after those that it refers to."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import read_i64_le

@@ -3,8 +3,6 @@
 A page of 64 records is one `bytes` object, which is also its image in a snapshot.
 """
 
-from __future__ import annotations
-
 from librt.strings import BytesWriter, write_i64_le
 from mypy_extensions import i64
 

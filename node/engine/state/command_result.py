@@ -1,7 +1,5 @@
 """The two numbers that a reply carries besides its code."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 

@@ -18,8 +18,6 @@ A rebate is a share of the taker's fee, and never a negative maker fee. With tha
 out more than its taker brings.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i32, i64
 
 from quorumbook.node.domain.terms import FLAT

@@ -1,7 +1,5 @@
 """Stops the replica when the program, and not the user, is wrong."""
 
-from __future__ import annotations
-
 from mypy_extensions import mypyc_attr
 
 

@@ -3,8 +3,6 @@
 Callers check first and mark pages through `State`. Here a movement always succeeds.
 """
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.domain.units import PRICE_SCALE

@@ -3,8 +3,6 @@
 A dict needs ten times as much, and this index has entries for every market that ever existed.
 """
 
-from __future__ import annotations
-
 from typing import Final
 
 from librt.strings import BytesWriter, write_i32_le, write_i64_le

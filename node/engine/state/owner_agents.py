@@ -1,7 +1,5 @@
 """The agents of one owner: which exist, which belong to a key, and which can be deleted."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.engine.records.agent import Agent, Approval

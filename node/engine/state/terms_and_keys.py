@@ -1,7 +1,5 @@
 """Creates the records that only some markets and events have: terms and keys."""
 
-from __future__ import annotations
-
 from bisect import insort
 
 from mypy_extensions import i64

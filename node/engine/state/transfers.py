@@ -1,7 +1,5 @@
 """Moves free cash between the accounts of one owner, and reports it to both."""
 
-from __future__ import annotations
-
 from mypy_extensions import i64
 
 from quorumbook.node.engine.records.account import Account

@@ -1,7 +1,5 @@
 """The past of one stream from before memory begins: from the archive on disk, block by block."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.node.domain.events import EVENT_STREAM_SEQUENCE

@@ -1,7 +1,5 @@
 """Feeds: every subscriber gets each event of its streams once, in order, live or from the past."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from itertools import islice

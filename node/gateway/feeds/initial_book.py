@@ -1,7 +1,5 @@
 """What somebody who begins to follow a book gets first: how it stands."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Final, Protocol
 

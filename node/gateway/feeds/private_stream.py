@@ -1,7 +1,5 @@
 """One stream that is not public: its followers get each entry's events at once."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

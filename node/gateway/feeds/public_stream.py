@@ -1,7 +1,5 @@
 """One public stream: its followers, and the events that they are to get, the same bytes for all."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

@@ -4,8 +4,6 @@ A write to a socket takes the event loop about ten microseconds. Sending a thous
 second to each of a thousand subscribers would therefore need ten seconds of CPU time every second.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final

@@ -1,7 +1,5 @@
 """The past of one stream, from disk and from memory, in slices, until it meets the present."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What a SUBSCRIBE asks for."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Final
 

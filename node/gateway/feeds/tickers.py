@@ -4,8 +4,6 @@ What has changed is kept once for all followers, and of each follower only how f
 number. So one that does not read costs no memory beside what its socket holds.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Final
 

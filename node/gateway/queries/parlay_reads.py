@@ -1,7 +1,5 @@
 """Answers queries about parlays and their house."""
 
-from __future__ import annotations
-
 from typing import Final
 
 from quorumbook.node.domain import records

@@ -3,8 +3,6 @@
 Canonical records as of a log index, behind a read barrier when the client asks for one.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 from functools import partial

@@ -1,7 +1,5 @@
 """Answers queries about the rate limits of owners."""
 
-from __future__ import annotations
-
 from struct import Struct
 from typing import Final
 

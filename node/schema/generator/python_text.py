@@ -48,9 +48,8 @@ def module(source: str, doc: str, body: str, homes: Mapping[str, str] | None = N
     names = (node for node in ast.walk(ast.parse(body)) if isinstance(node, ast.Name))
     used = {name.id for name in names if isinstance(name.ctx, ast.Load)}
     imports = _import_block({name: known[name] for name in known.keys() & used})
-    future = "from __future__ import annotations" if "NamedTuple" in used else ""
     gap = "\n\n\n" if body.startswith(("class ", "def ", "@")) else "\n\n"
-    head = "\n\n".join(filter(None, (docstring(doc), future, imports)))
+    head = "\n\n".join(filter(None, (docstring(doc), imports)))
     return f"{GENERATED.format(source)}\n{head}{gap}{body.rstrip()}\n"
 
 

@@ -1,7 +1,5 @@
 """Parlays under faults."""
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """Heartbeats with many orders and late timers, and cancel on disconnect for a bot that restarts."""
 
-from __future__ import annotations
-
 import struct
 from random import Random
 

@@ -1,7 +1,5 @@
 """Parlays with restrictions, budgets, a vault and snapshots. The scenarios have the basic rules."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Commands about parlays. See `tests.support.commands.basic`."""
 
-from __future__ import annotations
-
 import struct
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Rebuilds market data from public events, for comparison with the venue's own."""
 
-from __future__ import annotations
-
 import struct
 from collections import defaultdict
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Model of heartbeats and rate factors."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

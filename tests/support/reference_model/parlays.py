@@ -1,7 +1,5 @@
 """Model of parlays. Each is a market in `markets`, whose orders are placed like any others."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """Scenario statements about approvals. Only the gateway checks their signatures."""
 
-from __future__ import annotations
-
 import re
 import struct
 from dataclasses import replace

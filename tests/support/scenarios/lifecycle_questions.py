@@ -1,7 +1,5 @@
 """Scenario questions about the lifecycle of markets and events."""
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING, Any
 

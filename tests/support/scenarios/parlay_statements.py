@@ -1,7 +1,5 @@
 """Sentences about parlays, heartbeats and rate factors."""
 
-from __future__ import annotations
-
 import re
 
 from quorumbook.node.domain.terms import (

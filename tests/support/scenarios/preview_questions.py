@@ -1,7 +1,5 @@
 """Scenario questions that preview an order."""
 
-from __future__ import annotations
-
 from dataclasses import fields
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Scenario statements about protection and the votes of operators."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

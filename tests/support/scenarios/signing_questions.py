@@ -1,7 +1,5 @@
 """Scenario statements for signed writes. Only speakers named `signing_...` have real keys."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from quorumbook.node.domain.codes import Code

@@ -1,7 +1,5 @@
 """Scenario statements about market staff, notes, eliminations and the exchange's maker."""
 
-from __future__ import annotations
-
 import re
 
 from quorumbook.node.domain.records import VOTES_PER_KEY

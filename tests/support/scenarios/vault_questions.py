@@ -3,8 +3,6 @@
 Two of three replicas, r1 and r2, report the chain to the venue. r3 reports nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Scenario statements for key registrations. Only the gateway checks their signatures."""
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING
 

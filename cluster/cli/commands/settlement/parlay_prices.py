@@ -1,7 +1,5 @@
 """The final prices of parlays for a frozen vault, which does not know their legs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """Parlays on the reference exchange, from the vote on the house to the payout of a frozen vault."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -4,8 +4,6 @@ Run `python -m tests.cluster.services.history.kills [--commands N] [--kills N] [
 It exits with 1 if any row is missing, duplicated or different.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """Random parlays pay what fractions give, through kills, restores, disputes and cancellations."""
 
-from __future__ import annotations
-
 from collections import Counter
 from fractions import Fraction
 from math import ceil, floor, prod

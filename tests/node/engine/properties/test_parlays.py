@@ -1,7 +1,5 @@
 """Random parlays and heartbeats, compared with the reference model command by command."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from itertools import count
 from math import ceil, prod

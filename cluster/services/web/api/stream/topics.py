@@ -3,8 +3,6 @@
 Who reads too slowly gets no more updates, and the whole newest state once it has caught up.
 """
 
-from __future__ import annotations
-
 import asyncio
 from abc import ABC, abstractmethod
 from collections.abc import Callable

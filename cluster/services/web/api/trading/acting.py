@@ -5,8 +5,6 @@ through any API, and its owner sees what it was refused. A route that can open o
 asks `refusal_of` or `require_admission` first.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Rejects an order whose sender has not seen the last edit of the market's texts."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from quorumbook.cluster.runtime.catalogue.tables import Kind

@@ -1,7 +1,5 @@
 """Puts orders under the heartbeats of the caller's API key."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

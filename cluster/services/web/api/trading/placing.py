@@ -4,8 +4,6 @@ APIs in the form of other exchanges use it, too: they have their own requests an
 and call `place_order` with a client order id that is always the same for the same request.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Sends an atomic quote. Like an order, it runs once, because its orders have client order IDs."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
