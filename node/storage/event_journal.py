@@ -68,6 +68,8 @@ class EventJournal:
         if self.archive is not None:
             self.archive.keep(self._archived_index, last_index, self._chunks[-1].entries)
             self._archived_index = last_index
+        if not self._chunks[-1].indexes:
+            return self._chunks[-1]  # Only the newest chunk may be empty.
         self._chunks[-1].next = chunk = _Chunk()
         self._chunks.append(chunk)
         return chunk
@@ -112,6 +114,7 @@ class EventJournal:
     def _shrink(self) -> None:
         while self._bytes > self._most_bytes and len(self._chunks) > 1:
             dropped = self._chunks.popleft()
+            assert dropped.indexes, "only the newest chunk may be empty"
             self._bytes -= dropped.size
             self.oldest_index = dropped.indexes[-1] + 1
 

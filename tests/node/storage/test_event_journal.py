@@ -2,12 +2,15 @@
 
 from collections import deque
 from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from quorumbook.node.storage.errors import EventsTooOldError
+from quorumbook.node.storage.event_archive import EventArchive
 from quorumbook.node.storage.event_journal import EventJournal
 
 PRIVATE, PUBLIC = 160, 192
@@ -108,3 +111,17 @@ def test_journal_lookup_does_not_scan_all_chunks() -> None:
         assert next(journal.since(index))[0] == index + 1
         assert chunks.looks < 20
     assert [index for index, _ in journal.since(4_000)] == list(range(4_001, 4_097))
+
+
+def test_two_snapshots_without_an_event_between_them_stop_no_eviction(tmp_path: Path) -> None:
+    with closing(EventArchive(tmp_path, 1 << 20, 1 << 20, 0)) as archive:
+        journal = EventJournal(0, 4 << 10, archive=archive)
+        for index, events in ((1, event(PRIVATE, 1, 1, 1)), (2, b"")):
+            journal.append(index, events)
+            journal.snapshot_begun()
+        for index in range(3, 100):
+            journal.append(index, event(PRIVATE, 1, index, index))
+
+        assert journal.oldest_index > 3
+        kept = [index for index, _events in journal.since(journal.oldest_index - 1)]
+        assert kept == list(range(journal.oldest_index, 100))
