@@ -70,6 +70,13 @@ def main(arguments: list[str] | None = None) -> int:
     if reason := why_python_leaks():
         print(reason, file=sys.stderr)
         return _EXIT_CONFIG
+    if sys.flags.optimize:
+        print(
+            "a node needs its assertions, which stop it before a bug spreads: start Python without "
+            "-O, and unset PYTHONOPTIMIZE",
+            file=sys.stderr,
+        )
+        return _EXIT_CONFIG
     if cases := misjudged_cases():
         advice = "install PyNaCl from its wheel"
         print(

@@ -71,7 +71,9 @@ class Confirmations:
         self._machine, self._store, self._files, self._folder = machine, store, files, folder
         self._surroundings, self._key, self._interval = surroundings, key, interval
         self._genesis_hash = genesis_hash(machine.venue.genesis)
-        self.snapshots: Final = CheckedSnapshots(store, self._other_keys)
+        self.snapshots: Final = CheckedSnapshots(
+            store, self._other_keys, lambda: machine.venue.log_index
+        )
         self._common = CommonSnapshot(self._take_snapshot)
         self._guard: RaftGuard | None = None
         self.on_required = on_required

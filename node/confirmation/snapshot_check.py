@@ -15,8 +15,17 @@ _HASHES_KEPT: Final = 256
 class CheckedSnapshots:
     """The node's snapshot as consensus sees it. `install` runs in a thread."""
 
-    def __init__(self, store: StateStore, others: Callable[[], Iterable[bytes] | None]) -> None:
-        """`others` returns the keys of the other replicas that count; None to check nothing."""
+    def __init__(
+        self,
+        store: StateStore,
+        others: Callable[[], Iterable[bytes] | None],
+        state_index: Callable[[], int],
+    ) -> None:
+        """`others` returns the keys of the other replicas that count; None to ask none.
+
+        `state_index` returns the last entry that this node's state has executed.
+        """
+        self._state_index = state_index
         self._store = store
         self._others = others
         self._stated: dict[bytes, tuple[bytes, ...]] = {}
@@ -45,10 +54,13 @@ class CheckedSnapshots:
         return self._store.copy()
 
     def install(self, file: Path, blake3: bytes, size: int) -> SnapshotMeta:
-        """Replace the snapshot by a copy. Raises ValueError if that is not valid or not stated."""
+        """Replace the snapshot by a copy. Raises ValueError unless it is valid, new and stated."""
         return self._store.install(file, blake3, size, self._check)
 
     def _check(self, meta: SnapshotMeta) -> None:
+        # The node may have passed it during the transfer, or its offer has named a later index.
+        if meta.index <= (index := self._state_index()):
+            raise ValueError(f"the snapshot ends at {meta.index}, and this node is at {index}")
         others = self._others()
         offered = Point(meta.index, snapshot_hash(meta))
         if others is None or offered == self.accepted:

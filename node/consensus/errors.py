@@ -146,7 +146,7 @@ class UnsupportedCoreError(ConsensusError):
 
 
 class LogContradictionError(AssertionError):
-    """A peer contradicts committed entries, or this node is about to.
+    """A peer or a committed entry contradicts what this node knows to be true.
 
-    The replica must stop, not repair.
+    The replica must stop, not repair. It is no ConsensusError, which would only close a connection.
     """

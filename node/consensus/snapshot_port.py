@@ -69,8 +69,11 @@ class FileCopy:
         self._descriptor = files.open(path)
 
     def read(self, offset: int, size: int) -> bytes:
-        """Return the bytes at `offset`."""
-        return self._files.read_at(self._descriptor, offset, size)
+        """Return the bytes at `offset`; none if the file was cut short, which is logged."""
+        data = self._files.read_at(self._descriptor, offset, size)
+        if not data:
+            log.error("snapshot_not_sent", reason=f"{self._path} ends before byte {self.size}")
+        return data
 
     def close(self) -> None:
         """Close and delete the file."""

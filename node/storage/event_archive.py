@@ -122,6 +122,7 @@ class EventArchive:
 
     def keep(self, after: int, last: int, events: list[bytes]) -> None:
         """Write the events of the entries after `after` up to `last`, soon."""
+        assert 0 <= after < last, "the next start would take any other block for a torn one"
         size = sum(map(len, events))
         with self._lock:
             # Once it is behind, it first catches up. Otherwise every second block would start the

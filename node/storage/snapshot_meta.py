@@ -42,6 +42,8 @@ class SnapshotMeta:
 
     def encode(self) -> bytes:
         """Return the record: the fixed part, the members, and a CRC32C over all."""
+        digests = (self.chain_digest, self.state_digest, self.ledger_digest, self.genesis_hash)
+        assert all(len(digest) == 32 for digest in digests), "the layout would cut or pad a digest"
         parts = [
             _LAYOUT.pack(
                 _MAGIC_WITH_LIST if self.membership else _MAGIC,

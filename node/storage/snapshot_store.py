@@ -35,6 +35,7 @@ from quorumbook.node.storage.errors import (
 from quorumbook.node.storage.paced_writes import PACED_BYTES, paced_writes
 from quorumbook.node.storage.snapshot_checksum import break_seal, is_sealed, write_seal
 from quorumbook.node.storage.snapshot_file import (
+    META_KEY,
     Environment,
     FileError,
     MapFullError,
@@ -152,6 +153,7 @@ class SnapshotStore:
 
         Do nothing while somebody reads it. The caller holds the lock for writing.
         """
+        assert self._writing.locked(), "no commit runs while the file is mapped anew"
         with self._gate:
             if self._readers == 0:
                 self._environment.close()
@@ -187,9 +189,18 @@ class SnapshotStore:
                 self._owed = dict(changes)
                 raise
             self._owed = {}
+            self._require_stored(meta)
             self._latest = meta
             self._seal(rest)
             self._map_anew()
+
+    def _require_stored(self, meta: SnapshotMeta) -> None:
+        """Read back what was just written, because the journal then drops the entries before it."""
+        with self._reading() as environment, environment.begin() as transaction:
+            stored = transaction.get(META_KEY)
+        if stored != meta.encode():
+            cause = f"the file does not show the snapshot at index {meta.index} afterwards"
+            raise SnapshotWriteError(self.path, cause)
 
     def copy(self) -> SnapshotCopy:
         """Write a compacted copy of the snapshot beside it; return its path, blake3 and size.
@@ -244,6 +255,7 @@ class SnapshotStore:
             except SnapshotFullError as error:
                 raise SnapshotMismatchError(file, str(error)) from error
             self._owed = {}
+            self._require_stored(meta)
             self._latest = meta
             self._installed_index = meta.index
             self._seal()
@@ -297,6 +309,8 @@ class SnapshotStore:
 
         Return False if the map is full and may grow up to `most_size`.
         """
+        assert self._writing.locked(), "commits and installations run one at a time"
+        assert meta.index > self._installed_index, "no commit undoes an installed snapshot"
         try:
             self._environment.reader_check()  # A reader that was killed must not pin old pages.
             if isinstance(changes, ChangedPages) and changes.size >= PACED_BYTES:
@@ -336,6 +350,7 @@ class SnapshotStore:
 
     def _break_seal(self, index: int) -> None:
         old_index = self._latest.index if self._latest is not None else 0
+        assert self._latest is None or index >= old_index, "a snapshot never goes back in the log"
         try:
             break_seal(self.path, old_index, index)
         except OSError as error:
@@ -385,6 +400,7 @@ class SnapshotStore:
             self._environment = self._open()
 
     def _replace_by(self, file: Path, index: int) -> None:
+        assert self._writing.locked(), "commits and installations run one at a time"
         with self._alone():
             self._environment.close()
             try:
@@ -417,6 +433,7 @@ class SnapshotStore:
             yield self._environment
         finally:
             with self._gate:
+                assert self._readers > 0, "a reader ends once"
                 self._readers -= 1
                 self._gate.notify_all()
 

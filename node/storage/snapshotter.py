@@ -153,11 +153,14 @@ class Snapshotter:
             self._next_slice = loop.call_soon(self._slice, describe)
             return
         meta = describe(snapshot)
+        assert meta.index == snapshot.log_index, "the meta is that of the frozen state"
+        assert meta.page_count == snapshot.page_count, "the meta counts the frozen state's pages"
         self._is_held = not self.may_commit(meta)
         if self._is_held:
             self._next_slice = loop.call_later(_ASK_SECONDS, self._slice, lambda _done: meta)
             return
         self._all_encoded_ns = now + (now - self._began_ns)
+        assert self._commit is None, "each commit builds on the one before it"
         changes, self._changes = self._changes, ChangedPages()
         self._commit = loop.run_in_executor(None, self._store.commit, changes, meta)
         self._encoding = None
@@ -171,6 +174,7 @@ class Snapshotter:
             commit.get_loop().call_later(_URGENCY_SECONDS, self._pass_urgency_on, changes, commit)
 
     def _committed(self, commit: asyncio.Future[None], meta: SnapshotMeta) -> None:
+        assert commit is self._commit, "one commit runs at a time"
         self._commit = None
         try:
             commit.result()

@@ -27,6 +27,8 @@ class Flush:
         position_file: PositionFile | None = None,
     ) -> None:
         """Take over `records`. With a `header`, start a new segment with it first."""
+        assert records, "only a record can mark the end of a flush"
+        assert header is None or header.first_flush == number, "a header names its first flush"
         self._disk = disk
         self._position_file = position_file
         self._records = records
@@ -70,6 +72,7 @@ class Flush:
             position_file.save()
 
     def _encode(self) -> list[bytes]:
+        assert self.size == 0, "a flush is written once, also after an error"
         parts: list[bytes] = []
         last = len(self._records) - 1
         nonce = self._disk.nonce

@@ -14,6 +14,7 @@ from quorumbook.node.consensus.journal.journal_record import (
     BASE,
     COMMIT,
     ENTRY,
+    MAX_PAYLOAD,
     RESET,
     TRUNCATE,
     VOTE,
@@ -130,6 +131,15 @@ class Journal:
             self._number -= 1
         if recovered.last_flush_at is not None:
             _harden(files, *recovered.last_flush_at)
+        self._assert_consistent()  # `recover` has refused a journal for which this would fail.
+
+    def _assert_consistent(self) -> None:
+        last = self.last_index
+        assert self.base_index + len(self.entries) == last + 1, "the log has no gap"
+        assert self.synced_index <= last, "only entries of the log count as durable"
+        in_flushes = self.synced_position if self._running is None else self._running.position
+        assert self.synced_position <= in_flushes, "a running flush follows all durable records"
+        assert in_flushes + len(self._pending) == self.position, "no record skips its flush"
 
     @property
     def end(self) -> SyncedPosition:
@@ -191,6 +201,7 @@ class Journal:
     def append(self, payload: bytes, index: int, term: int) -> None:
         """Record an entry after the last one."""
         assert index == self.last_index + 1, f"entry {index} behind {self.last_index}"
+        assert len(payload) <= MAX_PAYLOAD, "a longer record could not be read back"
         self.entries.append((payload, index, term))
         self.bytes += len(payload)
         self._record(Record(ENTRY, index, term, payload))
@@ -198,6 +209,7 @@ class Journal:
     def save_vote(self, term: int, vote: int) -> None:
         """Record the current term and this node's vote in it (0: no vote yet)."""
         assert term >= self.term, f"term {term} after {self.term}"
+        assert term > self.term or self.vote in {0, vote}, f"a second vote in term {term}"
         self.term, self.vote = term, vote
         self._record(Record(VOTE, vote, term))
         self._vote_position = self.position
@@ -213,6 +225,8 @@ class Journal:
         del self.entries[at:]
         self._lower_synced(index - 1)
         self._record(Record(TRUNCATE, index, 0))
+        assert self.last_index == index - 1, "a cut keeps all entries before it"
+        self._assert_consistent()
 
     def _lower_synced(self, index: int) -> None:
         self.synced_index = min(self.synced_index, index)
@@ -229,15 +243,19 @@ class Journal:
         del self.entries[:at]
         self.base_index = index
         self._record(Record(BASE, index, self.entries[0][2]))
+        self._assert_consistent()
 
     def reset(self, index: int, term: int) -> None:
         """Record that the log starts after an installed snapshot that ends at (index, term)."""
-        self._lower_synced(min(self.base_index, index) - 1)
+        assert index >= self.base_index, f"snapshot {index} before the base {self.base_index}"
+        self._lower_synced(self.base_index - 1)
         self.entries = [(b"", index, term)]
         self.base_index = index
         self.bytes = 0
         self.commit = max(self.commit, index)
         self._record(Record(RESET, index, term))
+        assert self.synced_index < index, "the new base is not durable before its record"
+        self._assert_consistent()
 
     def hint_commit(self) -> None:
         """Record the commit index even if nothing else has to be written."""
@@ -292,7 +310,9 @@ class Journal:
     def _take_removable(self) -> list[int]:
         numbers = []
         while len(self._segments) > 1 and self._segments[0].max_index < self._durable[0]:
-            numbers.append(self._segments.pop(0).number)
+            segment = self._segments.pop(0)
+            assert segment.max_index < self.base_index, "no segment goes with an entry of the log"
+            numbers.append(segment.number)
         return numbers
 
     def _next_header(self) -> SegmentHeader:
@@ -310,11 +330,15 @@ class Journal:
         Its records are durable, and segments before the base may be deleted.
         """
         assert flush is self._running
+        assert flush.last_index >= self.synced_index, "a flush takes nothing durable away"
+        assert flush.state[0] >= self._durable[0], "the durable base never falls"
+        assert flush.state[1] >= self._durable[1], "the durable term never falls"
         flush.record_position()  # For a short flush, which the kernel has synced without `run`.
         self._running = None
         self.synced_position = flush.position
         self.synced_index = flush.last_index
         self._durable = flush.state
+        self._assert_consistent()
 
     def sync(self) -> None:
         """Make all records durable before returning."""
@@ -323,6 +347,8 @@ class Journal:
         if flush is not None:
             flush.run()
             self.end_flush(flush)
+        assert self.synced_index == self.last_index, "a sync makes every entry durable"
+        assert self.term_is_durable, "a sync makes term and vote durable"
 
     def close(self) -> None:
         """Make all records durable, with a flush after them, and close the files."""

@@ -77,6 +77,7 @@ class JournalFiles:
 
     def begin(self, header: SegmentHeader) -> None:
         """Begin the next segment."""
+        assert self._number in {0, header.number - 1}, "segments are numbered without a gap"
         self._close_segment()
         path = self._directory / segment_name(header.number)
         if not self._has_next:
@@ -155,6 +156,7 @@ class JournalFiles:
 
     def remove(self, number: int) -> None:
         """Delete a segment durably, one at a time, so that there is never a gap."""
+        assert number < self._number, "the open segment stays, with the term and the vote"
         self._files.remove(self._directory / segment_name(number))
         self._files.sync_directory(self._directory)
 

@@ -92,6 +92,8 @@ class RecoveredJournal:
             self.entries.append((payload, index, term))
             segment.max_index = max(segment.max_index, index)
         elif kind == VOTE:
+            if term < self.term:
+                return f"term {term} follows term {self.term}"
             self.term, self.vote = term, index
         elif kind == TRUNCATE:
             if self.entries:

@@ -44,3 +44,7 @@ def align(journal: Journal, index: int, term: int) -> None:
             journal.save_vote(term, 0)  # No log without its term: the next start must not doubt it.
         journal.reset(index, term)
         journal.sync()
+        assert journal.term >= term, "the journal has the term of its new base"
+        assert journal.base_index == journal.synced_index == index, "the new base is durable"
+    assert journal.holds(index), "no entry is missing between the snapshot and the log"
+    assert journal.term_at(index) == term, "the log continues the snapshot"

@@ -70,6 +70,9 @@ class PositionFile:
 
     def advance(self, position: SyncedPosition) -> None:
         """Write `position`, which must be durable in the journal, without waiting for the disk."""
+        # A reader takes the highest of the three slots for the newest.
+        assert self._position.is_before(position), "the synced position only advances"
+        assert position.term >= self._position.term, "the synced term never falls"
         self._files.write_at(self._descriptor, _UNSYNCED_SLOT * _SLOT_BYTES, _encode(position))
         self._position = position
 

@@ -81,6 +81,8 @@ class CoreLog:
     def deleteEntriesFrom(self, place: int) -> None:  # noqa: N802
         """Remove the entries from a list index on."""
         index = self._journal.base_index + place
+        # `LogMatching` has reported a leader that asks for this.
+        assert index > self._journal.commit, f"committed entry {index} is never cut"
         self._journal.truncate_from(index)
         self._listener.on_cut(index)
 

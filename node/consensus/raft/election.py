@@ -356,6 +356,7 @@ class Election:
     # Votes.
 
     def _campaign(self) -> None:
+        assert self._voters.include_this_node, "only a voter campaigns"
         self._pre_term = 0
         self.campaigns += 1
         self._campaigned_at = self._now()
@@ -364,6 +365,7 @@ class Election:
         self._core.campaign()
         if self._core.term == term:
             return  # Nobody is connected.
+        assert (self._core.term, self._core.state) == (term + 1, CANDIDATE), "in the next term"
         assert self._core.journal.vote == self._core.number, "a candidate votes for itself"
         self._record_vote()
         self._votes = {}
@@ -384,14 +386,24 @@ class Election:
         if message.term < term:
             self._outbound.send_when_durable(peer, NewerTerm(term))
         elif self.may_vote():
-            self._core.receive_vote_request(
-                peer, message.term, message.last_index, message.last_term
-            )
+            self._vote_if_allowed(peer, message)
         elif message.term > term:
             self._core.enter_term(message.term)
 
+    def _vote_if_allowed(self, peer: int, message: VoteRequest) -> None:
+        journal = self._core.journal
+        before = (journal.term, journal.vote)
+        self._core.receive_vote_request(peer, message.term, message.last_index, message.last_term)
+        assert journal.term == message.term, "a vote request brings its term"
+        if journal.vote != 0 and (journal.term, journal.vote) != before:
+            ours = (journal.last_term, journal.last_index)
+            assert (message.last_term, message.last_index) >= ours, "no vote for a shorter log"
+
     def send_vote(self, peer: int, term: int) -> None:
         """Send the vote that the core has just given to `peer`."""
+        journal = self._core.journal
+        assert (journal.term, journal.vote) == (term, peer), "a vote is recorded before it leaves"
+        assert not self._core.is_leader, "a leader gives no vote"
         self._wait()
         self._record_vote()
         self._grant(peer, term, is_pre_vote=False)

@@ -32,6 +32,22 @@ class LogMatching:
         Raises LogContradictionError if the leader contradicts committed entries: one of the two
         nodes is broken, and a repair would lose acknowledged commands.
         """
+        core = self._core
+        assert message.term >= core.term, "the guard has refused an earlier term"
+        committed = core.commit_index
+        accepted, wanted = self._match(peer, message)
+        assert core.term == message.term, "a follower has its leader's term"
+        assert not core.is_leader, "a leader takes no entries"
+        assert wanted <= self._journal.last_index + 1, "a follower asks for no entry after a gap"
+        if accepted:
+            assert wanted > message.previous_index, "the accepted entry is in the log"
+        if core.commit_index != committed:
+            assert accepted, "a log that differs from the leader's commits nothing"
+            assert committed < core.commit_index < wanted, "only verified entries are committed"
+            assert core.commit_index <= message.commit, "a follower commits after its leader"
+        return accepted, wanted
+
+    def _match(self, peer: int, message: Append) -> tuple[bool, int]:
         journal = self._journal
         previous, previous_term, entries = (
             message.previous_index,
@@ -106,4 +122,5 @@ class LogMatching:
             )
         end = entries[-1][1]
         self._core.receive_append(peer, message.term, previous, entries, min(message.commit, end))
+        assert journal.last_index == end, "the core has stored every new entry"
         return end + 1

@@ -141,7 +141,10 @@ class MemberChanges:
         before, after = set(self._history.newest.voters), set(following.voters)
         assert len(before ^ after) <= 1, f"the voters {before} cannot become {after} at once"
         assert self._core.number in after
-        self._core.propose(MEMBERS + following.encode() + signed)
+        assert self._history.newest_index <= self._core.commit_index, "one change at a time"
+        assert following.version == self._history.newest.version + 1, "each list has its version"
+        index = self._core.propose(MEMBERS + following.encode() + signed)
+        assert self._history.newest_index == index, "a list counts as soon as it is appended"
 
     def _hand_over(self, following: Membership) -> None:
         """Ask the voters that stay to lead, by turns: one may decline, if its clock is off.

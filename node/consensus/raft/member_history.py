@@ -47,10 +47,12 @@ class MemberHistory:
 
     def append(self, index: int, payload: bytes) -> None:
         """Count by the list in the entry that the journal has just appended."""
+        assert index > self.newest_index, "member lists follow each other as in the log"
         self._lists.append((index, decode_list_entry(payload[1:])[0]))
 
     def cut(self, index: int) -> bool:
         """Forget the lists from `index` on, whose entries are removed. Return whether any were."""
+        assert index > 0, "the list from the snapshot or the settings is never cut"
         if self.newest_index < index:
             return False
         self._lists = [listed for listed in self._lists if listed[0] < index]

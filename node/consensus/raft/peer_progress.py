@@ -127,6 +127,8 @@ class Progress:
         if self.in_flight:
             assert not self.probing, "a probe is sent alone"
             assert self.in_flight[-1][1] == first - 1, "entries are sent without a gap"
+        else:
+            assert self.in_flight_bytes == 0, "bytes in flight belong to a message"
         self.in_flight.append((first, last_index, size))
         self.in_flight_bytes += size
         self.next_index = last_index + 1

@@ -56,6 +56,9 @@ class ReadIndex:
             # was acknowledged.
             self.fail()
             return
+        if self._waiting:
+            assert self._term == core.term, "no request outlives its leader's term"
+            assert self._waiting[-1][1] <= commit, "a later read sees no less than an earlier one"
         self._number += 1
         self._term = core.term
         self._waiting.extend((self._number, commit, answer) for answer in self._asked)
@@ -66,10 +69,14 @@ class ReadIndex:
 
     def receive_probe(self, peer: int, message: ReadProbe) -> None:
         """Confirm the leader's term, as a follower. That says nothing about entries on the disk."""
+        assert message.term == self._core.term, "only the current term is confirmed"
         self._outbound.send_when_term_durable(peer, ReadProbed(message.term, message.number))
 
     def receive_answer(self, progress: Progress, message: ReadProbed) -> None:
-        """Count a confirmation in the current term."""
+        """Count a confirmation in the current term, unless its round has not begun."""
+        assert message.term == self._core.term, "only confirmations of this term count"
+        if message.number > self._number:
+            return  # It would confirm later reads, without the peer having been asked.
         progress.read_number = max(progress.read_number, message.number)
         self.answer_confirmed()
 
@@ -83,8 +90,11 @@ class ReadIndex:
         if len(numbers) < needed or self._term != self._core.term:
             return
         confirmed = numbers[needed - 1]
+        assert confirmed <= self._number, "no round is confirmed before it has begun"
         while self._waiting and self._waiting[0][0] <= confirmed:
             _number, index, answer = self._waiting.popleft()
+            assert self._core.is_leader, "only the leader answers reads"
+            assert index <= self._core.commit_index, "a read sees only committed entries"
             answer(index)
 
     def fail(self) -> None:

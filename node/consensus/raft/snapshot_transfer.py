@@ -81,17 +81,18 @@ class SnapshotSender:
         pause = self._timing.retry * 2 ** min(self._refused.get(progress.peer, 0), _MOST_DOUBLINGS)
         if progress.transfer is not None or now - progress.transfer_at < pause:
             return
+        assert self._core.is_leader, "only the leader sends a snapshot"
         self._number += 1
         transfer = OutgoingTransfer(self._number, now)
         progress.transfer = transfer
         progress.transfer_at = now
         # The copy may be as old as the newest snapshot is now, and no older: the log must not move
         # on from it.
-        progress.hold_index = self._core.journal.base_index
-        self._port.copy(lambda copy: self._start_sending(progress, transfer, copy))
+        progress.hold_index = base = self._core.journal.base_index
+        self._port.copy(lambda copy: self._start_sending(progress, transfer, base, copy))
 
     def _start_sending(
-        self, progress: Progress, transfer: OutgoingTransfer, copy: SnapshotCopy | None
+        self, progress: Progress, transfer: OutgoingTransfer, base: int, copy: SnapshotCopy | None
     ) -> None:
         if transfer.cancelled or copy is None:
             if copy is not None:
@@ -100,6 +101,9 @@ class SnapshotSender:
                 progress.transfer = None
                 progress.hold_index = None  # Until the next attempt, the log may use no more space.
             return
+        assert progress.transfer is transfer, "a peer has one transfer at a time"
+        assert self._core.is_leader, "a transfer ends with the leadership"
+        assert copy.index >= base, "the snapshot has every entry that the log has dropped"
         transfer.copy = copy
         transfer.progress_at = self._now()
         offer = SnapshotOffer(self._core.term, transfer.number, copy.index, copy.size, copy.blake3)
@@ -114,10 +118,14 @@ class SnapshotSender:
         chunk_size = min(self._timing.chunk_bytes, progress.window.message_size)
         while transfer.sent < copy.size and transfer.sent - transfer.taken < window:
             data = copy.read(transfer.sent, min(chunk_size, copy.size - transfer.sent))
+            if not data:  # The file was cut short. The next attempt makes a new copy.
+                self.cancel(progress)
+                return
             chunk = SnapshotChunk(self._core.term, transfer.number, transfer.sent, data)
             transfer.sent += len(data)
             self.sent_bytes += len(data)
             self._outbound.send_now(progress.peer, chunk)
+        assert transfer.taken <= transfer.sent <= copy.size, "only bytes of the copy are counted"
 
     def receive(self, progress: Progress, message: SnapshotAck) -> None:
         """Process the receiver's answer."""
@@ -126,6 +134,8 @@ class SnapshotSender:
             return
         transfer.progress_at = self._now()
         if message.state == TAKING:
+            if message.offset > transfer.sent:
+                return  # Nobody can have bytes that were not sent.
             taken = max(transfer.taken, message.offset)
             progress.window.acknowledge(taken - transfer.taken, transfer.progress_at)
             transfer.taken = taken
@@ -196,6 +206,7 @@ class SnapshotReceiver:
         if inbox is None:
             self._answer(peer, message.transfer, self._core.applied_index + 1, UNWANTED)
             return
+        assert self._inbox is None, "one snapshot is received at a time"
         self._from, self._transfer, self._written, self._size = (
             peer,
             message.transfer,
@@ -213,6 +224,7 @@ class SnapshotReceiver:
             or (peer, message.transfer) != (self._from, self._transfer)
         ):
             return
+        assert self._written < self._size, "a complete snapshot is installed at once"
         end = self._written + len(message.data)
         if message.offset != self._written or end > self._size:
             self._discard()
@@ -240,6 +252,8 @@ class SnapshotReceiver:
         return True
 
     def _finish(self, peer: int, transfer: int, installed: tuple[int, int] | None) -> None:
+        assert self.installing, "an installation ends once"
+        assert self._written == self._size, "only a complete snapshot is installed"
         self.installing = False
         self._inbox = None
         if installed is None:
@@ -247,6 +261,7 @@ class SnapshotReceiver:
             return
         index, term = installed
         self._core.install(index, term)
+        assert self._core.applied_index == index, "the next entry to apply follows the snapshot"
         self.installed += 1
         self._on_installed(index)
         # This is a promise: it is sent when the journal's reset is durable.
@@ -265,6 +280,7 @@ class SnapshotReceiver:
             self._discard()
 
     def _discard(self) -> None:
+        assert not self.installing, "a snapshot is not taken away from its installation"
         if self._inbox is not None:
             self._inbox.discard()
             self._inbox = None

@@ -33,4 +33,7 @@ class Voters:
 
     def is_majority(self, peers: Iterable[int]) -> bool:
         """Return whether these other voters are a majority, together with this node."""
-        return len(set(peers)) + int(self.include_this_node) >= self.majority
+        others = set(peers)
+        assert self._node not in others, "this node counts once"
+        assert others <= self.numbers, "only voters count"
+        return len(others) + int(self.include_this_node) >= self.majority

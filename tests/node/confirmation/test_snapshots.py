@@ -25,11 +25,11 @@ META = SnapshotMeta(9, 1, 1, b"c" * 32, *digests([]), 0, 5, b"g" * 32)
 
 
 def receiver(
-    others: list[bytes] | None, stating: list[bytes]
+    others: list[bytes] | None, stating: list[bytes], state_index: int = 0
 ) -> tuple[CheckedSnapshots, SimulatedStore]:
     """Return a node's side, after `stating` have stated META, and a leader's store with it."""
     disk = SimulatedDisk(Random(0))
-    own = CheckedSnapshots(SimulatedStore(Path("/own"), disk), lambda: others)
+    own = CheckedSnapshots(SimulatedStore(Path("/own"), disk), lambda: others, lambda: state_index)
     for key in stating:
         own.receive(Statement(key, NOWHERE, (snapshot_hash(META),), (), b""))
         own.receive(Statement(key, NOWHERE, (b"newer",), (), b""))
@@ -44,6 +44,14 @@ def test_snapshot_is_installed_if_stated_or_before_the_switch(
 ) -> None:
     own, leader = receiver(others, stating)
     assert own.install(*leader.copy()) == own.latest() == META
+
+
+@pytest.mark.parametrize("state_index", [META.index, META.index + 1])
+def test_snapshot_that_the_node_has_passed_is_refused(state_index: int) -> None:
+    own, leader = receiver(None, [], state_index)
+    with pytest.raises(ValueError, match=f"ends at 9, and this node is at {state_index}"):
+        own.install(*leader.copy())
+    assert own.latest() is None
 
 
 def test_snapshot_of_one_replica_needs_the_administrator() -> None:

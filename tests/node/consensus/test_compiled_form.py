@@ -24,6 +24,18 @@ print(type(import_module("quorumbook.node.consensus.replica").Replica.schedule_p
 print(type(import_module("quorumbook.node.proposer").Proposer.has_entry).__name__)
 print(import_module("quorumbook.node.telemetry.histogram").cumulative([0] * 48, 0, 1)[0][1][0])
 """
+FAILING_PROGRAM = """
+import sys
+from pathlib import Path
+from quorumbook.node._compiled import use_compiled_consensus
+assert use_compiled_consensus()
+from quorumbook.node.consensus.journal.journal import Journal
+Journal(Path(sys.argv[1])).append(b"entry", 5, 1)
+"""
+needs_library = pytest.mark.skipif(
+    find_spec(f"{library_name(SOURCES)}__mypyc") is None,
+    reason="the consensus has changed since it was compiled, or there is no C compiler",
+)
 
 
 def test_every_module_listed_as_compiled_exists() -> None:
@@ -61,10 +73,16 @@ def test_changed_source_changes_the_library_name(tmp_path: Path, changed: str) -
 
 
 @pytest.mark.integration
-@pytest.mark.skipif(
-    find_spec(f"{library_name(SOURCES)}__mypyc") is None,
-    reason="the consensus has changed since it was compiled, or there is no C compiler",
-)
+@needs_library
+def test_compiled_library_keeps_its_assertions(tmp_path: Path) -> None:
+    words = [sys.executable, "-c", FAILING_PROGRAM, str(tmp_path)]
+    done = subprocess.run(words, check=False, capture_output=True, text=True)
+
+    assert done.stderr.endswith("AssertionError: entry 5 behind 0\n")
+
+
+@pytest.mark.integration
+@needs_library
 def test_nodes_load_the_compiled_library_and_tests_load_the_sources() -> None:
     """Tests replace methods, which compiled classes do not allow."""
     found = subprocess.run(

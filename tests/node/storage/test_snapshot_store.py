@@ -15,12 +15,13 @@ import google_crc32c
 import pytest
 from blake3 import blake3
 
-from quorumbook.node.storage import snapshot_file
+from quorumbook.node.storage import snapshot_file, snapshot_store
 from quorumbook.node.storage.errors import (
     SnapshotContradictionError,
     SnapshotDamagedError,
     SnapshotFullError,
     SnapshotMismatchError,
+    SnapshotWriteError,
 )
 from quorumbook.node.storage.probe import ProbeReport, inspect
 from quorumbook.node.storage.snapshot_checksum import check_seal, seal_path
@@ -407,3 +408,15 @@ def test_snapshot_page_damaged_after_startup_is_refused_when_read(tmp_path: Path
     seal_path(tmp_path / "state.lmdb").unlink()
     with pytest.raises(SnapshotDamagedError, match="--recover"):
         probe(tmp_path / "state.lmdb")
+
+
+def test_commit_that_the_file_does_not_show_is_reported(tmp_path: Path, monkeypatch) -> None:
+    """The journal would drop the entries that only this snapshot has."""
+    store = SnapshotStore(tmp_path)
+    store.commit([], first := meta_for(1, {}))
+    monkeypatch.setattr(snapshot_store, "write_snapshot", lambda *_arguments: None)
+
+    with pytest.raises(SnapshotWriteError, match="does not show the snapshot at index 2"):
+        store.commit([], meta_for(2, {}))
+    assert store.latest() == first
+    store.close()
