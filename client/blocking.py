@@ -116,12 +116,6 @@ class BlockingAccounts(Blocking[Accounts]):
     set_dead_mans_switch = blocking(Accounts.set_dead_mans_switch)
     cancel_on_disconnect = blocking(Accounts.cancel_on_disconnect)
 
-    # Names of version 0.1.0.
-    stop = activate_kill_switch
-    lift_stop = lift_kill_switch
-    set_deadline = set_dead_mans_switch
-    on_disconnect = cancel_on_disconnect
-
 
 class BlockingAdministration(Blocking[Administration]):
     """Accounts, deposits, events, markets, fees, keys and limits."""
@@ -180,11 +174,6 @@ class BlockingAdministration(Blocking[Administration]):
     end_vote = blocking(Administration.end_vote)
     withdraw_votes = blocking(Administration.withdraw_votes)
     checkpoint = blocking(Administration.checkpoint)
-
-    # Names of version 0.1.0.
-    set_bounds = set_trading_limits
-    call_auction = schedule_auction
-    set_guards = set_circuit_breaker
 
 
 class BlockingResolving(Blocking[Resolving]):
@@ -259,11 +248,6 @@ class BlockingQueries(Blocking[Queries]):
     notes = blocking(Queries.notes)
     status = blocking(Queries.status)
 
-    # Names of version 0.1.0.
-    clearing = auction_price
-    stops = kill_switches
-    bounds = trading_limits
-
 
 class BlockingMarketData(Blocking[MarketData]):
     """Subscriptions. End them with `SyncClient.unsubscribe`."""
@@ -295,10 +279,3 @@ class BlockingVault(Blocking[Vault]):
     reported_entries = blocking(Vault.reported_entries)
     replicas = blocking(Vault.replicas)
     confirmation = blocking(Vault.confirmation)
-
-    # Names of version 0.1.0.
-    see_entry = report_inbox_entry
-    see_progress = report_progress
-    holders = accounts
-    lanes = position_changes
-    sightings = reported_entries

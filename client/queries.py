@@ -300,9 +300,6 @@ class Queries:
         answer = await self._reader.ask(messages.TREASURY, linearizable=linearizable)
         return records.parse_treasury(answer.records)
 
-    # The name in version 0.1.0.
-    clearing = auction_price
-
     # Events and markets, with their rules, times and restrictions.
 
     async def market(
@@ -466,9 +463,6 @@ class Queries:
             [one for one in life_records.parse_pauses(paused) if one.scope != PauseScope.ACCOUNT],
             life_records.parse_kill_switches(stopped),
         )
-
-    # The name in version 0.1.0.
-    stops = kill_switches
 
     async def _scopes(self, subject: int, first: int, last: int, *, linearizable: bool) -> bytes:
         """Return the records from one scope to at least another. A cursor begins with its scope."""
@@ -664,9 +658,6 @@ class Queries:
         """Return an owner and its subaccounts, or nothing if it has none."""
         answer = await self._listed(messages.SUBACCOUNTS, account, 0, linearizable)
         return owner_records.parse_subaccounts(answer.records)
-
-    # The name in version 0.1.0.
-    bounds = trading_limits
 
     # What the queries share.
 

@@ -171,9 +171,3 @@ class Accounts:
         """
         owner = self._sender.account if account is None else account
         return await self._sender.execute(lambda frames: frames.on_disconnect(owner, scope or 0))
-
-    # Names of version 0.1.0.
-    stop = activate_kill_switch
-    lift_stop = lift_kill_switch
-    set_deadline = set_dead_mans_switch
-    on_disconnect = cancel_on_disconnect

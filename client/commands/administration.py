@@ -554,8 +554,3 @@ class Administration:
     async def checkpoint(self) -> Reply:
         """Make every node take a snapshot at this command's log index, which is `result`."""
         return await self._sender.execute(lambda f: f.checkpoint())
-
-    # Names of version 0.1.0.
-    set_bounds = set_trading_limits
-    call_auction = schedule_auction
-    set_guards = set_circuit_breaker

@@ -170,13 +170,6 @@ class Vault:
         answer = await self._reader.ask(messages.CONFIRMATION, linearizable=False)
         return parse_confirmation(answer.records)
 
-    # Names of version 0.1.0.
-    see_entry = report_inbox_entry
-    see_progress = report_progress
-    holders = accounts
-    lanes = position_changes
-    sightings = reported_entries
-
     async def _all(self, subject: int, number: int = 0) -> bytes:
         return (await self._reader.ask_all(subject, number, linearizable=False)).records
 

@@ -140,9 +140,9 @@ def show(*, data: Path) -> Result:
     ]:
         asked = client.queries
         return (
-            await asked.stops(),
+            await asked.kill_switches(),
             await asked.pauses(),
-            await asked.bounds(0),
+            await asked.trading_limits(0),
             await asked.rate_factors(),
         )
 
