@@ -162,16 +162,6 @@ def checks_itself[Method: Callable[..., object]](method: Method) -> Method:
     return method
 
 
-def checker_of(method: Callable[..., object]) -> Callable[..., None]:
-    """Return a function that only checks some arguments of a method by name."""
-    accept = acceptor_of(method)
-
-    def check(**named: Any) -> None:  # noqa: ANN401
-        accept(**named)
-
-    return check
-
-
 def acceptor_of(method: Callable[..., object]) -> Callable[..., Iterable[Any]]:
     """Return a function that checks some arguments of a method by name, and returns them."""
     rules = _rules_of_method(method)

@@ -285,12 +285,8 @@ class Store:
         """Return the files of the log by their first index. Those of two nodes overlap."""
         return sorted(segment for segment, _ in self.scan_log())
 
-    def segment_files(self) -> dict[Segment, StoredFile]:
-        """Return the same with their sizes and dates."""
-        return dict(sorted(self.scan_log()))
-
     def scan_log(self) -> Iterator[tuple[Segment, StoredFile]]:
-        """Yield the same one by one, in any order. Five nodes write 600,000 in two weeks."""
+        """Yield the files of the log in any order. Five nodes write 600,000 in two weeks."""
         for file in self.files.scan(LOG):
             if found := SEGMENT_NAME.fullmatch(file.name):
                 yield Segment(int(found[1]), int(found[2]), file.name), file

@@ -19,7 +19,6 @@ from quorumbook.cluster.services.markets.source import (
 from quorumbook.cluster.services.markets.sports.addresses import (
     OF_LIST,
     check_placeholders,
-    urls_around,
 )
 from quorumbook.cluster.services.markets.sports.fixture import Status
 
@@ -119,10 +118,6 @@ class Provider:
         in_addresses = VARIABLE.findall(f"{self.list_url} {self.by_id_url}")
         of_second = self.second.variables if self.second else ()
         return {*in_addresses, *of_second, *(variable for _, variable in self.headers)}
-
-    def list_address(self, now_ns: int, ahead_ns: int, page: int) -> JsonAddress:
-        """Return a page of the matches from yesterday until `ahead_ns` from now."""
-        return self.page_address(urls_around(self.list_url, now_ns, ahead_ns)[0], page)
 
     def page_address(self, url: str, page: int, cursor: str = "") -> JsonAddress:
         """Return a page of an address whose times are filled in. Pages count from 1."""
