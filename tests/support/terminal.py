@@ -3,7 +3,7 @@
 import json
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +19,7 @@ from quorumbook.cluster.runtime.local.deployment import (
 )
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.node.domain.entries import NEWEST_RULES
+from tests.support.protect_option import protect_option
 from tests.support.waiting import PATIENCE_SECONDS, wait_until
 
 settle = wait_until
@@ -50,7 +51,8 @@ class Terminal:
 
     def invoke(self, words: list[str]) -> Result:
         """Run the command line in this process."""
-        return CliRunner().invoke(app, words)
+        with protect_option() if "--protect" in words else nullcontext():
+            return CliRunner().invoke(app, words)
 
     @property
     def deployment(self) -> Deployment:

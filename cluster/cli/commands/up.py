@@ -179,8 +179,6 @@ _LOOK_EVERY_SECONDS = 0.25
     help="Also keep backups in this folder or at s3://BUCKET/PREFIX, with --history. The AWS_ "
     "variables are not saved. --url needs it; `none` goes without.",
 )
-# Tests use it for the exchanges of 0.8.0 that have protection, but no signed commands.
-@click.option("--protect", is_flag=True, hidden=True)
 @click.option("--signed-commands", is_flag=True, help="The same as --kind real.")
 @click.option(
     "--detach",

@@ -176,7 +176,6 @@ class Description:
     def _check_kind(self) -> None:
         others = {
             "--play": self.play is not None and self.kind is not Kind.PLAY,
-            "--protect": self.protect and self.kind is not Kind.REAL,
             "--signed-commands": self.signed_commands and self.kind is not Kind.REAL,
             "--vault": bool(self.settlement.vault) and self.kind is not Kind.REAL,
         }
@@ -196,7 +195,7 @@ def _check_combination(whole: Description) -> None:
         )
     if vault.deposits == "fast" and not whole.backups:
         raise ContradictionError("--deposits fast needs --backups, to undo a removed deposit")
-    option = kind or ("--signed-commands" if whole.signed_commands else "--protect")
+    option = kind or "--signed-commands"
     if whole.protect and vault.chain == NONE:
         raise ContradictionError(f"{option} needs a vault: leave `--chain none` out")
 

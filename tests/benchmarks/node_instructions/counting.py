@@ -27,6 +27,7 @@ from quorumbook.cluster.demo.load.demonstration import free_base_port
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from tests.benchmarks.builds import THIS
 from tests.benchmarks.node_instructions.stage import MARKET, Stage
+from tests.support.terminal import Terminal
 
 ORDERS: Final = 40
 _TIMING: Final = (
@@ -107,7 +108,7 @@ def new_stage(data: Path) -> Stage:
     """Create a cluster with its accounts at full speed, and stop it."""
     options = "--detach", "--protect", "--client-tls", "--base-port", str(free_base_port())
     try:
-        THIS.ask(data, "up", *options)
+        Terminal(data)("up", *options)
         return Stage(open_deployment(data))
     finally:
         THIS.ask(data, "down")

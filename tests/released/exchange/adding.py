@@ -5,11 +5,13 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
+from quorumbook.cluster.demo.load.demonstration import free_base_port
 from tests.released.exchange import markets_files, stored, tools
 from tests.released.exchange.markets_files import PERIOD_SECONDS, RUNNING
 from tests.released.installed import BrokenError, Cluster, Installed, pack, replayed
 from tests.released.release import Release
 from tests.released.web import databases
+from tests.support import protect_option
 
 _SERIES_SECONDS: Final = 36 * PERIOD_SECONDS
 """Long enough that the exchange stops with periods that are paid out, sold, and not open yet."""
@@ -43,7 +45,8 @@ def _create(release: Release, cluster: Cluster, last: int) -> dict[str, str]:
     data, run = cluster.data, cluster.quorumbook
     store = data / stored.STORE
     with cluster:
-        cluster.create("--protect", "--web")
+        options = "--detach", "--protect", "--web", "--base-port", str(free_base_port())
+        cluster.run(Path(protect_option.__file__), "up", *options)
         run("account", "create", "alice", "--deposit", "1000")
         cluster.up("--web", "--markets", str(markets_files.write_running(data, last)))
         stored.until_quoted(cluster)

@@ -46,7 +46,7 @@ def test_page_gives_an_existing_exchange_no_chain() -> None:
         ("real --rules 7", "7 is not in the range 9<="),
         ("real --chain none", "--kind real needs a vault"),
         ("play --chain dev", "--kind play runs without a chain"),
-        ("trial --protect", "--protect does not go with --kind trial"),
+        ("trial --signed-commands", "--signed-commands does not go with --kind trial"),
     ],
 )
 def test_contradiction_is_named_and_creates_nothing(

@@ -79,7 +79,7 @@ def test_other_addresses_are_no_mark(address: bytes) -> None:
     ("options", "reason"),
     [
         (("--chain", "dev"), "--play runs without a chain"),
-        (("--protect",), "--play runs without a chain"),
+        (("--signed-commands",), "--play runs without a chain"),
         (("--claimer",), "--play runs without a chain"),
         (("USDC",), "real money"),
         (("--url", "http://play.example"), "with TLS"),
