@@ -5,6 +5,7 @@ prints the reason as its last line. It ends with 75 if the database does not ans
 """
 
 import os
+import re
 import sys
 from contextlib import closing
 from importlib import import_module
@@ -14,7 +15,7 @@ from typing import Final
 from quorumbook.client.history import location
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.driver import UnprovenServerError, read_versions
-from quorumbook.cluster.releases.old_units import require_current_options
+from quorumbook.cluster.releases.installing import Releases
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
@@ -36,6 +37,21 @@ WITH_MIGRATIONS: Final = {
     "cluster.services.webhooks": "queues",
 }
 """Modules by package. A test finds any that is missing."""
+
+
+def require_recent_release(installed: Path) -> None:
+    """Raise DeploymentError if the release in this folder is older than 0.9.0.
+
+    Only 0.9.0 repairs the units and servers' settings of those. Their rules would give them away
+    too, but in an outage no node tells them.
+    """
+    project = installed / "pyproject.toml"
+    text = project.read_text(errors="replace") if project.exists() else ""
+    if found := re.search(r'(?m)^version = "(0\.[0-8]\.[^"]*)"', text):
+        raise DeploymentError(
+            f"this machine runs Quorumbook {found[1]}. Upgrade to Quorumbook 0.9.0 first, and let "
+            "its `quorumbook upgrade` switch the rules"
+        )
 
 
 def require_readable(data: Path) -> None:
@@ -84,8 +100,7 @@ if __name__ == "__main__":
     for _needed in ("cli.app", "cli.commands.upgrade", "operations.releases.upgrading"):
         import_module(f"quorumbook.cluster.{_needed}")
     try:
-        if not Path("/var/lib/quorumbook-machine").exists():  # There, `machine sync` repairs them.
-            require_current_options(Path("/etc/systemd/system"))
+        require_recent_release(Releases().link)
         require_readable(Path(sys.argv[1]))
     except (DeploymentError, ConfigError, UnprovenServerError) as _error:
         sys.exit(str(_error))

@@ -101,7 +101,7 @@ print([name for name in sys.modules if name.startswith("quorumbook.client")])
 
 @pytest.mark.integration
 def test_entry_points_that_the_last_release_calls_still_start(tmp_path: Path) -> None:
-    program = "from quorumbook.cluster.app import main; main()"
+    program = "from quorumbook.cluster.cli.app import main; main()"
     assert subprocess.check_output([sys.executable, "-c", program, "--version"])
 
     check = [sys.executable, "-m", "quorumbook.cluster.deploy.autostart_check", str(tmp_path)]

@@ -20,11 +20,8 @@ from quorumbook.cluster.operations.deploy.markets import (
     require_readable_file,
     require_unedited_file,
 )
-from quorumbook.cluster.operations.deploy.play import keep_currency
-from quorumbook.cluster.operations.deploy.saved_file import RELEASED_FILE, read_saved, save
 from quorumbook.cluster.operations.deploy.upgrade_record import FOLDER
 from quorumbook.cluster.operations.deploy.upgrading import Upgrade
-from quorumbook.cluster.operations.public_file.exchange_file import FILE
 from quorumbook.cluster.runtime.local.changed_code import code_changed_at, require_built
 from quorumbook.cluster.runtime.local.deployment import Deployment, open_deployment
 from quorumbook.cluster.runtime.local.folder_lock import locked
@@ -35,7 +32,6 @@ from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.trading_rules import outdated_rules
-from quorumbook.cluster.services.markets.accepted import keep_first_copy
 from quorumbook.node.domain.entries import NEWEST_RULES
 
 _WAIT_SECONDS = 600
@@ -140,8 +136,6 @@ def _last_step(deployment: Deployment, *, switches: bool) -> str:
         if finding.advice:
             print_lines(f"warning: {finding.found}: {finding.advice}", err=True)
     if switches and switch_to_newest_rules(deployment):
-        if (deployment.root / FILE).exists():
-            (deployment.root / RELEASED_FILE).unlink(missing_ok=True)
         return f"rules {NEWEST_RULES} apply from now on, so there is no way back"
     if outdated := outdated_rules(poll_status(deployment).values()):
         return f"{outdated}; an operator's `quorumbook upgrade` switches to them"
@@ -200,17 +194,11 @@ def _to_this_version(
         try:
             if back:
                 moved = upgrade.back()
-                if (data / RELEASED_FILE).exists():  # That release would not keep ours up to date.
-                    (data / FILE).unlink(missing_ok=True)
             else:
-                keep_first_copy(deployment.root)
                 moved = upgrade.forward(
                     Program.own(), NEWEST_RULES, every=every, changed_at=code_changed_at()
                 )
                 use_this_installation(data)
-                keep_currency(deployment.root)
-                if not deployment.is_spread and not (data / FILE).exists():
-                    save(data, read_saved(data))
         except KeyboardInterrupt, SystemExit:
             print_lines(
                 "the cluster runs two versions; the same command goes on from here", err=True

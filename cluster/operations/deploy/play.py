@@ -14,9 +14,8 @@ from quorumbook.cluster.operations.deploy.starter import start_program
 from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
-from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, usdc
-from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.local.secret_files import make_folder
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.play_money import mark, play_currency
 from quorumbook.cluster.runtime.venue.roles import grant_role
@@ -39,14 +38,6 @@ def prepare_play(root: Path, asked: str | None) -> str:
         if is_new:
             play_tables.change_settings(transaction, invitation_only=False)
     return currency_of(root)
-
-
-def keep_currency(root: Path) -> None:
-    """Store the name of play money for commands, which earlier releases did not do."""
-    if (root / GRANTER.folder).exists() and not (root / CURRENCY_FILE).exists():
-        with suppress(DeploymentError):  # The next `up` stores it, too.
-            if currency := currency_of(root):
-                replace(root / CURRENCY_FILE, currency.encode())
 
 
 def key_file(root: Path) -> Path:

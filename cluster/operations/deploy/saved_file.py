@@ -60,7 +60,7 @@ UNFINISHED: Final = "unfinished-restore"
 """Only in a folder with this file may a restore replace keys and settings."""
 FILES: Final = "files"
 RELEASED_FILE: Final = "programs.json"
-"""Releases up to 0.8.0 keep the programs there, and need it after `upgrade --back`."""
+"""Releases up to 0.8.0 keep the programs there."""
 OPTIONAL: Final = tuple(kind for kind in PROGRAMS if kind.starter and kind.money != "play")
 """The programs that run only while the file has an entry for them."""
 _HEAD: Final = (

@@ -140,22 +140,6 @@ def logs_credentials(caddyfile: str) -> bool:
     return not re.search(r"(?m)^\s*request>headers\s+delete\b", caddyfile)
 
 
-def upgraded_caddyfile(edited: str, web_processes: str) -> str:
-    """Return an edited Caddyfile of 0.8.0 with the log's filter, and importing its addresses.
-
-    Where somebody has changed those very lines, they stay.
-    """
-    if logs_credentials(edited):
-        edited = edited.replace(f"{_OPTIONS}}}\n", f"{_OPTIONS}{_LOG_FILTER}}}\n", 1)
-    # Caddy 2.6 does not see an import in the first line of a snippet.
-    addresses, policy = f"\t{web_processes}", "\tlb_policy ip_hash\n"
-    lines = edited.splitlines(keepends=True)  # Whole lines, because one may be commented out.
-    if lines.count(addresses) == lines.count(policy) == 1:
-        lines.remove(addresses)
-        lines.insert(lines.index(policy) + 1, f"\timport {WEB_PROCESSES}\n")
-    return "".join(lines)
-
-
 def prometheus_files(jobs: Mapping[str, list[str]]) -> dict[str, str]:
     """Return the files in /etc/prometheus by name, for the targets of each job."""
     groups = [{"labels": {"job": job}, "targets": targets} for job, targets in jobs.items()]

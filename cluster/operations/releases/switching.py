@@ -24,10 +24,7 @@ _STEADY_SECONDS: Final = 10
 """A program that fails soon after each start looks ready for a moment."""
 _PARSE: Final = """
 import sys
-try:
-    from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
-except ModuleNotFoundError:  # `upgrade --back` asks 0.8.0, which has it here.
-    from quorumbook.cluster.public_file.exchange_file import parse_exchange
+from quorumbook.cluster.operations.public_file.exchange_file import parse_exchange
 try:
     parse_exchange(sys.stdin.buffer.read().decode(), "exchange.toml")
 except Exception as error:

@@ -36,15 +36,6 @@ def keep_copy(root: Path, path: Path, content: bytes, removed: Sequence[EventPla
     (root / _REFUSAL).unlink(missing_ok=True)
 
 
-def keep_first_copy(root: Path) -> None:
-    """Copy the file that an earlier release has accepted, unless it was edited since."""
-    path = remembered_file(root)
-    if path is None or is_remembered(root, record_of(path, _copy_of(root, path))):
-        return
-    if is_remembered(root, record_of(path)):
-        keep_copy(root, path, path.read_bytes(), ())
-
-
 def accepted_file(root: Path) -> MarketsFile | None:
     """Return the remembered file if it is unedited, else its copy. Earlier releases kept none."""
     path = remembered_file(root)

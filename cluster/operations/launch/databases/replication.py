@@ -185,12 +185,6 @@ def use_password(pair: Pair) -> None:
     server.sql(f"ALTER SYSTEM SET primary_conninfo = '{login}';\nSELECT pg_reload_conf();")
 
 
-def trusts_any_primary(server: LocalServer) -> bool:
-    """Return whether a standby would give its password to any server, as those of 0.8.0 do."""
-    own = server.data / "postgresql.auto.conf"
-    return server.is_standby and _PROOF not in server.read(own).decode()
-
-
 def store_dump_key(server: LocalServer, dump_key: bytes) -> None:
     """Write the key that the next copy takes along."""
     server.write(server.data / _DUMP_KEY, dump_key, 0o600)

@@ -118,7 +118,7 @@ def _of_the_proxy(machine: Machine, file: ExchangeFile) -> Iterator[Setting]:
     generated = proxy_files(file, has_certificate=has_certificate)
     wanted, addresses = generated[path.name], generated[server_settings.WEB_PROCESSES]
     if own not in {"", _text(last)}:
-        wanted = server_settings.upgraded_caddyfile(own, addresses)
+        wanted = own
     yield Setting(path.with_name(server_settings.WEB_PROCESSES), addresses, CADDY)
     yield Setting(path, wanted, CADDY, *readable_by(machine, CADDY))
     yield Setting(last, generated[path.name])

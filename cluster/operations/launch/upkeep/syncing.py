@@ -1,6 +1,5 @@
 """`quorumbook machine sync`: brings one server up to date. A timer runs it every minute."""
 
-import stat
 import time
 from collections.abc import Callable
 from contextlib import closing
@@ -44,11 +43,10 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
 )
 from quorumbook.cluster.operations.public_file.named_files import mistakes_in_files
 from quorumbook.cluster.operations.releases import quorum
-from quorumbook.cluster.operations.releases.services import has_systemd, numbers_of, systemctl
+from quorumbook.cluster.operations.releases.services import has_systemd, numbers_of
 from quorumbook.cluster.operations.releases.turns import Turns
 from quorumbook.cluster.operations.releases.upgrading import is_unfinished
 from quorumbook.cluster.releases.installing import Releases
-from quorumbook.cluster.releases.old_units import with_current_options
 from quorumbook.cluster.runtime.local import spare_certificates
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.folder_lock import locked
@@ -94,7 +92,6 @@ class _Sync:
 
     def run(self, *, renews: bool) -> Status:
         steps: dict[str, Callable[[], None]] = {
-            "options": self._rename_old_options,
             "certificates": lambda: self._renew_certificates(now=renews),
             "quorum": self._store_quorum,
             "settings": self._fetch_settings,
@@ -104,7 +101,6 @@ class _Sync:
             "alerts": self._route_alerts,
             "timelines": self._note_timelines,
             "roles": self._update_roles,
-            "standby": self._secure_standby,
             "tables": self._migrate_existing_database,
             "history": self._expire_orders,
             "reporter": self._upgrade_reporter,
@@ -130,14 +126,6 @@ class _Sync:
 
     def _note(self, **changes: object) -> None:
         self._status = msgspec.structs.replace(self._status, **changes)
-
-    def _rename_old_options(self) -> None:
-        """Do not wait for the end of an upgrade, which waits for these programs."""
-        for unit, text in with_current_options(self._machine.root / "etc/systemd/system").items():
-            write_whole(unit, text.encode(), stat.S_IMODE(unit.stat().st_mode))
-            if has_systemd(self._machine.root):
-                systemctl("daemon-reload")
-            self._person.tell(f"{unit} had the option --key, and was rewritten.")
 
     def _renew_certificates(self, *, now: bool) -> None:
         machine = self._machine
@@ -266,13 +254,6 @@ class _Sync:
     def _update_roles(self) -> None:
         if (server := roles.primary_here(self._machine, self._file)) and roles.update(server):
             self._person.tell("The database's roles have this release's rights.")
-
-    def _secure_standby(self) -> None:
-        machine, hosts = self._machine, self._file.hosts
-        server = machine.postgresql() if hosts.standby and machine.host in hosts.databases else None
-        if server and replication.trusts_any_primary(server):
-            replication.use_password(replication.pair_of(machine, hosts))
-            self._person.tell("The standby now demands that the primary proves its identity.")
 
     def _load_site_certificate(self) -> None:
         if proxy.load_new_certificate(self._machine, self._file):

@@ -10,7 +10,7 @@ import pytest
 from quorumbook.cluster.cli.commands import upgrade_rules
 from quorumbook.cluster.operations.deploy.programs import RECORDER
 from quorumbook.cluster.operations.deploy.upgrading import Upgrade
-from quorumbook.cluster.releases.readable import require_readable
+from quorumbook.cluster.releases.readable import require_readable, require_recent_release
 from quorumbook.cluster.runtime.local.programs import Program
 from quorumbook.cluster.runtime.local.side_processes import found
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -114,3 +114,14 @@ def test_upgrade_under_older_rules_changes_nothing(make_cluster, tmp_path):
     cluster("config", "rules", str(OLDEST_RULES))
     wait_until(lambda: rules_of(cluster) == OLDEST_RULES)
     require_readable(cluster.data)
+
+
+def test_machine_with_an_older_release_is_refused_without_asking_a_node(tmp_path):
+    project = tmp_path / "pyproject.toml"
+    project.write_text('[project]\nversion = "0.8.0"\n')
+    with pytest.raises(DeploymentError, match=r"runs Quorumbook 0\.8\.0\. Upgrade to .* 0\.9\.0"):
+        require_recent_release(tmp_path)
+
+    for version in ("0.9.0", "0.10.0", "1.0.0"):
+        project.write_text(f'[project]\nversion = "{version}"\n')
+        require_recent_release(tmp_path)

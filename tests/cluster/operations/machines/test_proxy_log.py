@@ -12,10 +12,8 @@ import pytest
 
 from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.operations.machines.server_settings import (
-    WEB_PROCESSES,
     logs_credentials,
     proxy_files,
-    upgraded_caddyfile,
 )
 from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
@@ -63,29 +61,6 @@ def test_every_whole_caddyfile_of_the_manual_has_the_filter() -> None:
 
     assert sites
     assert [block for block in sites if logs_credentials(block)] == []
-
-
-def test_older_caddyfile_gets_the_filter_and_the_import_and_keeps_its_edits() -> None:
-    new, addresses = FILES["Caddyfile"] + "# An edit.\n", FILES[WEB_PROCESSES]
-    old = re.sub(r"(?s)\t# Caddy logs.*?\n\t}\n", "", new, count=1)
-    old = old.replace(f"\timport {WEB_PROCESSES}\n", "")
-    old = old.replace("(web) {\n", "(web) {\n\tto 127.0.0.1:7500\n")
-
-    assert logs_credentials(old)
-    assert upgraded_caddyfile(old, addresses) == upgraded_caddyfile(new, addresses) == new
-
-
-@pytest.mark.parametrize(
-    "snippet",
-    [
-        "\tto 127.0.0.1:7500\n#\tlb_policy ip_hash\n\tlb_policy cookie\n",
-        "#\tto 127.0.0.1:7500\n\tto 127.0.0.1:8080\n\tlb_policy ip_hash\n",
-    ],
-)
-def test_older_caddyfile_stays_if_one_of_those_lines_is_commented_out(snippet: str) -> None:
-    edited = f"(web) {{\n{snippet}}}\n"
-
-    assert upgraded_caddyfile(edited, FILES[WEB_PROCESSES]) == edited
 
 
 def test_doctor_fails_only_for_the_exchanges_own_caddy_without_the_filter(tmp_path: Path) -> None:

@@ -16,8 +16,8 @@ from quorumbook.cluster.releases.installing import InstallError, Releases, hash_
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from tests.cluster.operations.machines.example_file import KEYS, PUBLIC
 from tests.cluster.operations.releases.server import SIGNER, Server
+from tests.released.release import upgraded_release
 from tests.released.rolling import UnavailableError, runnable_sources
-from tests.support.releases import FORMAT_8
 
 pytestmark = pytest.mark.integration
 
@@ -56,7 +56,7 @@ def test_machine_goes_back_only_with_settings_that_the_old_release_knows(
     server: Server, tmp_path: Path
 ) -> None:
     try:
-        sources = runnable_sources(FORMAT_8, tmp_path / "sources")
+        sources = runnable_sources(upgraded_release().name, tmp_path / "sources")
     except UnavailableError as reason:
         pytest.skip(str(reason))
     python = server.releases.link / ".venv/bin/python"

@@ -81,20 +81,15 @@ def test_servers_swap_roles_three_times_and_keep_every_note(site: Site) -> None:
     assert {replication.dump_key_of(one) for one in site.servers} == {DUMP_KEY}
 
 
-def test_standby_of_an_older_release_learns_to_demand_proof_and_logs_no_password(
+def test_standby_demands_proof_and_logs_no_password(
     site: Site,
 ) -> None:
     pair, standby = site.pairs[1], site.servers[1]
-    assert not replication.trusts_any_primary(standby)
-    standby.stop("fast")
     own = standby.data / "postgresql.auto.conf"
-    standby.write(own, own.read_text().replace("channel_binding=require", "channel_binding=prefer"))
-    standby.start()
-    assert replication.trusts_any_primary(standby)
+    assert "channel_binding=require" in own.read_text()
 
     replication.use_password(pair)
 
-    assert not replication.trusts_any_primary(standby)
     login = "SELECT conninfo FROM pg_stat_wal_receiver WHERE status = 'streaming'"
     wait_until(lambda: "channel_binding=require" in standby.sql(login))
     write(site, "after")

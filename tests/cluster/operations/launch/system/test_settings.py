@@ -35,15 +35,6 @@ PACKAGED = {
 }
 
 
-def test_unit_with_a_removed_option_is_rewritten(server: Server) -> None:
-    unit = server.root / "etc/systemd/system/quorumbook-claimer.service.d/own.conf"
-    unit.parent.mkdir(parents=True)
-    unit.write_text("ExecStart=/opt/quorumbook/.venv/bin/quorumbook settlement claimer --key k\n")
-
-    assert server.sync() == set()
-    assert unit.read_text().endswith("settlement claimer --wallet k\n")
-
-
 def test_old_server_gets_the_releases_settings_once(server: Server) -> None:
     before = server.findings()["server settings"]
     assert before.status == "error"
