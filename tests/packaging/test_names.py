@@ -5,14 +5,11 @@ import subprocess
 import sys
 import venv
 from importlib import import_module
-from inspect import unwrap
 from pathlib import Path
 
 import pytest
 
 import quorumbook
-from quorumbook.client.blocking import BlockingAccounts
-from quorumbook.client.commands.accounts import Accounts
 
 ROOT = Path(quorumbook.__file__).resolve().parents[1]
 OURS = ("chaos", "client", "cluster", "config", "contracts", "node")
@@ -61,11 +58,6 @@ def test_user_modules_named_like_our_packages_do_not_conflict(site: Path, tmp_pa
     assert output.endswith("site-packages/config.py quorumbook.client.client\n")
     assert run(site, tmp_path, "-m", "quorumbook.cluster", "--version")
     another.unlink()
-
-
-def test_second_names_of_methods_still_work() -> None:
-    assert unwrap(Accounts.stop) is unwrap(Accounts.activate_kill_switch)
-    assert BlockingAccounts.stop is BlockingAccounts.activate_kill_switch
 
 
 def test_public_names_match_between_type_checking_and_runtime() -> None:

@@ -102,7 +102,7 @@ def _methods(part: type) -> str:
     rows = [
         (f"`{name}{_arguments(method)}`", _summary(method))
         for name, method in methods.items()
-        if callable(method) and method.__name__ in {name, "__init__"}
+        if callable(method)
     ]
     return markdown_table(("method", "what it does"), rows)
 

@@ -65,9 +65,10 @@ def test_machine_goes_back_only_with_settings_that_the_old_release_knows(
     python.chmod(0o755)
     server.command().forward(release := server.signed("2"))
     known = server.file.read_text()
-    server.file.write_text(f'{known}\n[alerts]\npager = "none"  # Café\n')
+    newer = f'[hosts]\nmaker = "{read_exchange(server.file).hosts.recorder}"  # Café\n'
+    server.file.write_text(known.replace("[hosts]\n", newer))
 
-    with pytest.raises(DeploymentError, match=r"pager.*so nothing changes"):
+    with pytest.raises(DeploymentError, match=r"maker.*so nothing changes"):
         server.command().back(release)
     assert_runs(server, "2")
 
