@@ -207,12 +207,19 @@ class Proposal(Struct, frozen=True):
         return self.restore is None and not self.only_hosts
 
     @property
+    def is_move(self) -> bool:
+        """Whether it restores the whole log of an exchange from `up`, which needs no halt."""
+        return self.restore is not None and not self.restore.point.is_halted
+
+    @property
     def title(self) -> str:
         """Its name for people."""
         if self.change or self.added:
             return "the change"
         if self.replaced:
             return f"the replacement of {self.replaced}"
+        if self.is_move:
+            return "the move"
         return "the launch" if self.is_new else "the restore"
 
 

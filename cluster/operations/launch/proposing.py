@@ -29,7 +29,13 @@ from quorumbook.cluster.operations.launch.operator_folder import (
     write_secret,
 )
 from quorumbook.cluster.operations.launch.people import Operator
-from quorumbook.cluster.operations.launch.safes import AUTHORITIES, LOGIN, Safe, write_files
+from quorumbook.cluster.operations.launch.safes import (
+    AUTHORITIES,
+    LOGIN,
+    MOVED_FROM,
+    Safe,
+    write_files,
+)
 from quorumbook.cluster.operations.launch.settings import (
     bucket_url,
     genesis_of,
@@ -186,6 +192,8 @@ def _find_point(
             f"{error}. If {old.agreement.proposal.title} that wrote {old.origin} was never done, "
             "the operators need their files from before it"
         ) from error
+    if MOVED_FROM in old.files:  # Nothing is lost, so nothing must be repeated during a halt.
+        point = structs.replace(point, is_halted=False)
     quorum = Quorum(max(voted.size, old.quorum.size), voted.revoked | old.quorum.revoked)
     return Restore(address, replicas, point, to_index), quorum
 

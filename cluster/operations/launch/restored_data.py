@@ -4,9 +4,11 @@ import time
 from collections.abc import Mapping
 from contextlib import closing
 from pathlib import Path
+from typing import Final
 
-from quorumbook.client.history.database import MAINTENANCE_LIMITS, open_database
+from quorumbook.client.history.database import MAINTENANCE_LIMITS, Database, open_database
 from quorumbook.client.history.log_marks import read_mark
+from quorumbook.cluster.operations.database_copy import load_database
 from quorumbook.cluster.operations.launch.messages import Proposal
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.settings import scratch_in
@@ -23,6 +25,9 @@ from quorumbook.cluster.services.backups.store import Store, open_files
 from quorumbook.node.audit.past_state import PastState
 from quorumbook.node.confirmation import restores
 from quorumbook.node.confirmation.replica_keys import decode_replica_keys
+
+WHOLE_DATABASE: Final = "database.db"
+"""In the backup that a move makes: all tables, also the logins, which other backups leave out."""
 
 
 def open_backups(address: str, key: str, variables: Mapping[str, str]) -> Store:
@@ -100,8 +105,9 @@ def restore_nodes(
                 f"at {point.log_index}. Either the old exchange still writes to {store.address}, "
                 "or that point is FORGED"
             )
-        # All nodes must get the same state and number, so none uses its own clock.
-        state.halt(point.restored_ns)
+        if point.is_halted:
+            # All nodes must get the same state and number, so none uses its own clock.
+            state.halt(point.restored_ns)
         state.write_nodes(nodes, scratch)
     for node in nodes:
         replace(node / restores.FILE, restores.restore_line(point.restored_ns))
@@ -136,9 +142,19 @@ def restore_database(
         Progress() as progress,
     ):
         database_restore.require_own(database, database_restore.cluster_of(store, point))
-        tables = database_restore.restore_tables(store, database, point, scratch, person.warn)
-        minutes = (time.time_ns() - tables.copied_ns) // (60 * 10**9)
-        person.tell(f"{tables.keys.valid:,} API keys are valid, as of {minutes:,} minutes ago.")
+        if point is not None and not point.is_halted:
+            _load_moved_database(store, database, scratch)
+        else:
+            tables = database_restore.restore_tables(store, database, point, scratch, person.warn)
+            minutes = (time.time_ns() - tables.copied_ns) // (60 * 10**9)
+            person.tell(f"{tables.keys.valid:,} API keys are valid, as of {minutes:,} minutes ago.")
         if point is not None and has_history:
             done = align_history(store, database, point, scratch, progress, person.warn)
             person.tell(f"History: {done}.")
+
+
+def _load_moved_database(store: Store, database: Database, scratch: Path) -> None:
+    (backup,) = store.required_backups()
+    (saved,) = (file for file in store.manifest(backup).files if file.path == WHOLE_DATABASE)
+    store.fetch(backup.file(saved.path), saved.blake3, scratch / WHOLE_DATABASE)
+    load_database(scratch / WHOLE_DATABASE, database)

@@ -21,7 +21,7 @@ from quorumbook.cluster.operations.launch.changes.stores import (
 from quorumbook.cluster.operations.launch.changes.wishes import MISSED, PAGE
 from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, Restore
 from quorumbook.cluster.operations.launch.quoting import quoted
-from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE, Safe
+from quorumbook.cluster.operations.launch.safes import MOVED_FROM, PUBLIC_FILE, Safe
 from quorumbook.cluster.operations.launch.settings import MARKETS, genesis_of, hash_of_key
 from quorumbook.cluster.operations.launch.signed_settings import version_of
 from quorumbook.cluster.operations.launch.voting import active_keys
@@ -166,7 +166,8 @@ def _check_restore(proposal: Proposal, restore: Restore, old: Safe) -> None:
         raise RefusedError("the restore would read another place than the file names")
     point = restore.point
     is_cut_early = point.cut_ns and point.cut_ns < point.stamp_ns  # That would revoke API keys.
-    if is_cut_early or not point.is_halted or proposal.restore_number != point.restored_ns:
+    lacks_halt = not point.is_halted and MOVED_FROM not in old.files
+    if is_cut_early or lacks_halt or proposal.restore_number != point.restored_ns:
         raise RefusedError("the restored point is not as `launch` writes it")
     if not point.stamp_ns <= point.restored_ns <= time.time_ns() + _CLOCKS_DIFFER_NS:
         raise RefusedError(f"the restore is dated {at_text(point.restored_ns)}: check the clocks")
@@ -303,6 +304,8 @@ def _changed_markets(before: Proposal, proposal: Proposal) -> list[str]:
 
 def main_terms(proposal: Proposal) -> list[str]:
     """Return what decides who gets the money. It has no free text."""
+    if proposal.is_move:
+        return permanent_terms(proposal.file)
     lines = []
     if proposal.is_new and not proposal.file.has_vault:
         lines += permanent_terms(proposal.file)

@@ -34,6 +34,8 @@ LOGIN: Final = "history/address"
 FINISHED: Final = "finished-change"
 """In an operator's folder: the serial number of the last change that has ended on all servers."""
 FIRST_SETTINGS: Final = "first-settings.json"
+MOVED_FROM: Final = "moved-from"
+"""Only in the safes that a move makes for itself: the path of the folder of `up`."""
 
 
 class Safe:

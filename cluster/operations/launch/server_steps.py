@@ -32,9 +32,10 @@ from quorumbook.cluster.operations.launch.messages import (
     Secrets,
     Stage,
 )
+from quorumbook.cluster.operations.launch.moving.old_folder import hand_over
 from quorumbook.cluster.operations.launch.people import Person
 from quorumbook.cluster.operations.launch.providers import checked_providers
-from quorumbook.cluster.operations.launch.safes import Safe, open_safe
+from quorumbook.cluster.operations.launch.safes import MOVED_FROM, Safe, open_safe
 from quorumbook.cluster.operations.launch.screen import Screen, own_errors
 from quorumbook.cluster.operations.launch.server_files import Local
 from quorumbook.cluster.operations.launch.settings import markets_of, needs_of, scratch_in
@@ -337,6 +338,10 @@ class Joining:
     def _start(self, agreement: Agreement) -> Waits[None]:
         machine, change = self._machine, self._proposal.change
         units = machine.units + configuring.upkeep_units(machine, self._proposal.file)
+        if self._proposal.is_move:
+            assert self._safe is not None
+            with own_errors():
+                hand_over(Path(os.fsdecode(self._safe.read(MOVED_FROM))), machine)
         if nodes := [one for one in units if one.startswith("quorumbook-node@")]:
             machine.start(nodes)
         if change and change.may_rotate and (signer := agreement.signers.get(self._host)):
@@ -350,7 +355,9 @@ class Joining:
     def _end(self, agreement: Agreement) -> Waits[None]:
         """Take the steps that nobody waits for."""
         proposal = agreement.proposal
-        if proposal.replaced == self._host or proposal.restore or self._safe:
+        if proposal.is_move:  # No backup of the new exchange has the old history yet.
+            self._machine.begin("quorumbook-dump.service")
+        elif proposal.replaced == self._host or proposal.restore or self._safe:
             local_settings.warn_of_lost_settings(self._safe, self._person)
         yield from ()
 

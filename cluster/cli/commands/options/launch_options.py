@@ -131,7 +131,7 @@ def operators_result(agreement: Agreement, left: Mapping[str, str] | None = None
     added = change.new_programs if change else []
     funds = {"claimer": "0.01 ETH", "payer": "ETH and USDC", "maker": "a deposit"}
     lines += [f"{name}-wallet is empty, and needs {funds[name]}" for name in funds if name in added]
-    if proposal.restore:
+    if proposal.restore and not proposal.is_move:
         lines.append(
             "A restored exchange is halted. Repeat lost revocations, stops and disputes. Then "
             f"{proposal.signatures_needed} of the operators run `quorumbook pause none`"
