@@ -38,6 +38,8 @@ def command(*, off: bool, data: Path) -> Result:
     It uses sudo. It saves the QUORUMBOOK_ and AWS_ variables of the running programs and of this
     terminal, so run it again when they change. `down` and `node stop` pause it until the next `up`.
 
+    It ends with the release after this one, so move to a launch: see docs/operate/move.md.
+
     Example: quorumbook autostart
     """
     with failures_explained():

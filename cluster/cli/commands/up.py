@@ -214,7 +214,7 @@ def command(  # noqa: PLR0913 - each option is an argument
     has a vault keeps it, whatever --chain says. If a program ends at its start, the exit code is 1.
 
     Without --detach, the command keeps running, prints a message when a node ends, and stops the
-    cluster on Ctrl-C. It restarts nothing: see `quorumbook autostart`.
+    cluster on Ctrl-C. It restarts nothing, so real users need `quorumbook launch`.
 
     Example: quorumbook up --nodes 3 --data /tmp/book --detach
     """

@@ -60,7 +60,7 @@ class OldBackup:
 
     @contextmanager
     def restored(self, new: Installed, report: Report, *options: str) -> Iterator[Cluster]:
-        """Follow "On one machine" of docs/on-call/restore.md, and yield the trading exchange.
+        """Follow "Back up and restore" of docs/operate/up.md, and yield the trading exchange.
 
         `options` are those of `up`. The old ports must be free.
         """

@@ -53,7 +53,7 @@ LARGE_HOSTS, BLOCKING = (
     re.findall(r"(?s)```toml\n(.*?)```", (ROOT / "docs/operate" / page).read_text())[0]
     for page in ("install.md", "apply.md")
 )
-RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, _, _, REPLACE = blocks_of("../on-call/restore.md")
+RESTORE, JOIN_AGAIN, APPROVE_RESTORE, RESUME, _, REPLACE = blocks_of("../on-call/restore.md")
 ORDER: Final = r"""read -r id secret < alice.api-key
 body='{"market":1,"side":"buy","outcome":"yes","price":"0.62","shares":"10"}'
 time=$(date +%s%3N)

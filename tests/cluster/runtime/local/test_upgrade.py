@@ -128,7 +128,7 @@ def _upgrading(commands: Path, data: Path) -> Iterator[tuple[subprocess.Popen[st
 
 def test_documented_commands_upgrade_a_cluster(old: Old, tmp_path: Path) -> None:
     new = install(tmp_path / "new")
-    block = _BLOCK.search((ROOT / "docs" / "operate" / "upgrade.md").read_text())
+    block = _BLOCK.search((ROOT / "docs" / "operate" / "up.md").read_text())
     assert block is not None
     lines = block[1].replace(_INSTALLED, str(new.parent)).splitlines()
 
