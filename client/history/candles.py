@@ -132,13 +132,6 @@ def _removed_ns(transaction: Transaction) -> int:
     return int((transaction.row("SELECT before_ns FROM history_removed") or (0,))[0])
 
 
-def read_candles(
-    transaction: Transaction, market: int, width_ns: int, since_ns: int, until_ns: int
-) -> list[Candle]:
-    """Return one market's candles from its first trade on, without gaps."""
-    return read_many_candles(transaction, {market: Chart(width_ns, since_ns, until_ns)})[market]
-
-
 def read_many_candles(
     transaction: Transaction, charts: Mapping[int, Chart]
 ) -> dict[int, list[Candle]]:

@@ -122,17 +122,6 @@ def _with_purchases(
     return found
 
 
-def closed_positions(
-    account: int, markets: Collection[int] | None, transaction: Transaction
-) -> list[ClosedPosition]:
-    """Return those in some markets, or in all, however many pages they fill."""
-    found, place = ClosedQuery(account, markets).page(Place(), transaction)
-    while place is not None:
-        more, place = ClosedQuery(account, markets).page(place, transaction)
-        found += more
-    return found
-
-
 def placing_times(account: int, order_ids: Sequence[int], transaction: Transaction) -> list[int]:
     """Return when those of some open orders that are recorded were placed, in ns."""
     table = local_orders(transaction)  # Open orders are never moved.
