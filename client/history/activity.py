@@ -11,7 +11,6 @@ from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.client.history.records import face_value
 from quorumbook.node.protocol.messages import EXECUTIONS
 
-SCHEMA: Final = "history_activity"
 EVERYBODY: Final = -1
 """In place of a counterparty: the sum of all."""
 ORDERS_A_BLOCK: Final = 256
@@ -71,7 +70,8 @@ class Pair(NamedTuple):
         return is_most and self.lots >= FLAGGED_LOTS_LEAST
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
     for table, (key, values) in _COLUMNS.items():
         columns = ", ".join(f"{name} BIGINT NOT NULL" for name in (*key, *values))
@@ -83,9 +83,6 @@ def _create(transaction: Transaction) -> None:
         "history_flagged_time ON history_flagged (stamp_ns)",
     ):
         transaction.execute(f"CREATE INDEX {index}")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def has_activity(transaction: Transaction) -> bool:
@@ -101,11 +98,12 @@ def has_activity(transaction: Transaction) -> bool:
     return [events, stamp_ns] == [number or 0 for number in included]
 
 
-def _require_activity(transaction: Transaction) -> None:
+def require_activity(transaction: Transaction) -> None:
+    """Raise DatabaseError unless `has_activity`."""
     if not has_activity(transaction):
         raise DatabaseError(
-            "the history has no sums of deposits and counterparties that this login can read: "
-            "start a recorder of this version, and grant SELECT on all history_ tables"
+            "the history has no sums of deposits, counterparties and orders that this login can "
+            "read: start a recorder of this version, and grant SELECT on all history_ tables"
         )
 
 
@@ -113,7 +111,7 @@ def read_cash_days(
     transaction: Transaction, since_ns: int, until_ns: int
 ) -> dict[int, tuple[int, int]]:
     """Return the deposits and the withdrawals of each day that begins in a period."""
-    _require_activity(transaction)
+    require_activity(transaction)
     rows = transaction.rows(
         "SELECT day_ns, deposits, withdrawals FROM history_cash_days "
         "WHERE day_ns >= ? AND day_ns < ?",
@@ -138,7 +136,7 @@ def read_pairs(transaction: Transaction, pairs: Sequence[tuple[int, int]]) -> li
 
 def read_counterparties(transaction: Transaction, owner: int, limit: int) -> list[Pair]:
     """Return those with whom an owner has traded the most, the largest first."""
-    _require_activity(transaction)
+    require_activity(transaction)
     transaction.use_indexes()
     rows = transaction.rows(
         "SELECT owner, peer FROM history_counterparties WHERE owner = ? AND peer + 0 > 0 "
@@ -153,7 +151,7 @@ def read_flagged(transaction: Transaction, maker: int) -> list[Pair]:
 
     Those with the account `maker` are left out: the maker's largest customer is no wash trader.
     """
-    _require_activity(transaction)
+    require_activity(transaction)
     transaction.use_indexes()
     rows = transaction.rows(
         "SELECT owner, peer FROM history_flagged ORDER BY stamp_ns DESC LIMIT ?",

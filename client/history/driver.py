@@ -210,6 +210,12 @@ def on_conflict(
 
 Migration = Callable[[Transaction], None]
 """Creates or changes tables."""
+Migrations = Mapping[str, Sequence[Migration]]
+"""Groups of migrations in their order, by the name under which `schema_versions` counts each.
+
+A release overlooks a name that it does not know, and refuses a count that is higher than its own.
+So a new group keeps `upgrade --back` possible, and a longer group ends that.
+"""
 
 
 def _close_all(connections: deque[Any]) -> None:
@@ -297,6 +303,14 @@ class Database(ABC):
                 "ON CONFLICT (name) DO UPDATE SET version = excluded.version",
                 (schema, len(migrations)),
             )
+
+    def migrate_all(self, migrations: Migrations) -> None:
+        """Run what is missing of all groups, each in a transaction of its own. See `migrate`."""
+        with self.transaction(read_only=True) as transaction:
+            versions = read_versions(transaction, *migrations)
+        for (schema, group), version in zip(migrations.items(), versions, strict=True):
+            if version != len(group):
+                self.migrate(schema, group)
 
     def version(self, schema: str) -> int:
         """Return how many migrations of `schema` this database has had."""

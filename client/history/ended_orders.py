@@ -12,7 +12,6 @@ from quorumbook.client.history.record_lists import Part, Where, market_is, perio
 from quorumbook.client.history.records import OrderState
 from quorumbook.node.domain.terms import FIRST_PARLAY, CloseReason
 
-SCHEMA: Final = "history_ended_orders"
 COLUMNS: Final = ("changed_ns", "order_id")
 """What the list is sorted by."""
 _ASKED_FOR: Final = (
@@ -26,14 +25,12 @@ _IS_ENDED: Final = (
 """A database uses the index only for exactly this condition, so a change needs a new index."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE INDEX IF NOT EXISTS history_orders_ended "
         f"ON history_orders (account, {', '.join(COLUMNS)}) WHERE {_IS_ENDED}"
     )
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def ended_parts(

@@ -7,7 +7,7 @@ key.
 
 from typing import Final
 
-from quorumbook.client.history.activity import ORDERS_A_BLOCK, has_activity
+from quorumbook.client.history.activity import ORDERS_A_BLOCK, require_activity
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.markets import trading_periods
 from quorumbook.client.history.moments import FOREVER_NS, opened_ns
@@ -109,8 +109,7 @@ def read_order(transaction: Transaction, account: int | None, order_id: int) -> 
 
 def _accounts_that_may_own(transaction: Transaction, order_id: int) -> tuple[str, list[int]]:
     """Return a query for them, with its parameters."""
-    if not has_activity(transaction):  # A recorder of an older version keeps no blocks.
-        return "SELECT account FROM history_accounts", []
+    require_activity(transaction)
     return "SELECT account FROM history_order_blocks WHERE block = ?", [order_id // ORDERS_A_BLOCK]
 
 

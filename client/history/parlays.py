@@ -14,7 +14,6 @@ from quorumbook.client.history.records import PastLeg, PastParlay
 from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.node.domain.terms import LegResult, ParlayState
 
-SCHEMA: Final = "history_parlays"
 PARLAYS: Final = "history_parlays"
 LEGS: Final = "history_parlay_legs"
 TABLES: Final = (PARLAYS, LEGS)
@@ -23,7 +22,8 @@ IS_OPEN: Final = f"state = {ParlayState.OPEN:d}"
 """The condition of a partial index."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
     for table, key, others in (
         (
@@ -37,9 +37,6 @@ def _create(transaction: Transaction) -> None:
         transaction.execute(f"CREATE TABLE {table} ({columns}, PRIMARY KEY ({key})){options}")
     transaction.execute(f"CREATE INDEX history_parlays_open ON {PARLAYS} (house) WHERE {IS_OPEN}")
     transaction.execute(f"CREATE INDEX history_parlay_legs_market ON {LEGS} (market)")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def read_legs(

@@ -5,13 +5,13 @@ from itertools import groupby
 from typing import Final
 
 from quorumbook.client.history.database import Row, Transaction
-from quorumbook.client.history.moments import FOREVER_NS, opened_ns
+from quorumbook.client.history.moments import opened_ns
 from quorumbook.client.history.moved_months import enter_if_moved, local_since_ns
 from quorumbook.client.history.paging import array_text, in_lists
 from quorumbook.client.history.positions import PROFIT_BEFORE_FIRST
 from quorumbook.client.history.record_lists import checked_limit
 from quorumbook.client.history.records import EntryType, Standing
-from quorumbook.client.history.revenue import ALL, DAY_NS, is_summed
+from quorumbook.client.history.revenue import ALL, DAY_NS, require_sums
 from quorumbook.client.history.totals import results_table
 from quorumbook.node.domain.terms import SELL_NO, SELL_YES
 
@@ -73,13 +73,11 @@ def _by_entry(
         if first is None:
             return []
         is_whole_life, since_ns = since_ns <= first[0], max(since_ns, first[0])
-    has_days = is_summed(transaction)  # A recorder of an older version keeps none.
-    rows = transaction.rows(
-        _ENTRIES, (account, since_ns, ENTRIES_MOST + 1 if has_days else FOREVER_NS)
-    )
+    rows = transaction.rows(_ENTRIES, (account, since_ns, ENTRIES_MOST + 1))
     firsts = {row[1]: row for row in reversed(rows)}
     sold = [market for market, row in firsts.items() if _is_disposal(row)]
-    if has_days and (len(rows) > ENTRIES_MOST or len(sold) > EARLIER_MOST):
+    if len(rows) > ENTRIES_MOST or len(sold) > EARLIER_MOST:
+        require_sums(transaction)
         if is_whole_life or since_ns % DAY_NS == 0:
             return read_daily_profits(transaction, account, since_ns)
         return _from_within_a_day(transaction, account, since_ns, local_ns if has_older else 0)

@@ -10,12 +10,12 @@ from typing import Final
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 
-SCHEMA: Final = "history_proposals"
 TABLE: Final = "history_proposals"
 COLUMNS: Final = ("market", "stamp_ns", "log_index", "ordinal", "is_disputed", "price")
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
     columns = ", ".join(f"{name} BIGINT NOT NULL" for name in COLUMNS)
     key = ", ".join(COLUMNS[:4])
@@ -24,9 +24,6 @@ def _create(transaction: Transaction) -> None:
     transaction.execute(
         "CREATE INDEX IF NOT EXISTS history_markets_event ON history_markets (event)"
     )
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def read_proposed(

@@ -15,7 +15,6 @@ from quorumbook.client.history.totals import NEVER, totaled_events
 from quorumbook.node.domain.terms import FIRST_PARLAY
 from quorumbook.node.protocol.messages import EXECUTIONS
 
-SCHEMA: Final = "history_revenue"
 TABLES: Final = ("history_market_days", "history_account_days", "history_summed")
 DAY_NS: Final = 86_400 * 10**9
 ALL: Final = -1
@@ -76,7 +75,8 @@ class Revenue(NamedTuple):
     """0 if there is no market maker."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
     for table, key, sums in (
         ("history_market_days", ("day_ns", "market"), MARKET_SUMS),
@@ -96,9 +96,6 @@ def _create(transaction: Transaction) -> None:
     )
 
 
-MIGRATIONS: Final = (_create,)
-
-
 def is_summed(transaction: Transaction) -> bool:
     """Return whether the sums include all recorded events. An older recorder keeps none."""
     if not transaction.has_table("history_summed"):
@@ -115,7 +112,7 @@ def read_revenue(
     transaction: Transaction, since_ns: int, until_ns: int, maker: bytes, limit: int
 ) -> Revenue:
     """Return the answer of `History.revenue`."""
-    _require_sums(transaction)
+    require_sums(transaction)
     period = since_ns - since_ns % DAY_NS, until_ns
     account = read_owner_at(transaction, maker)
     sums = [one for one in _days(transaction) if period[0] <= one[0] < until_ns]
@@ -155,15 +152,14 @@ def read_new_users(
 
 def read_net_fees(transaction: Transaction) -> int:
     """Return what the exchange has kept of all fees. It reads one row for each day."""
-    _require_sums(transaction)
+    require_sums(transaction)
     return sum(fees - rebates for _, fees, rebates, *_ in _days(transaction))
 
 
-def _require_sums(transaction: Transaction) -> None:
+def require_sums(transaction: Transaction) -> None:
+    """Raise DatabaseError unless a recorder has brought the sums of days up to date."""
     if not is_summed(transaction):
-        raise DatabaseError(
-            "the history has no sums of its revenue yet: start a recorder of this version"
-        )
+        raise DatabaseError("the history has no sums by day yet: start a recorder of this version")
 
 
 def _days(transaction: Transaction) -> list[list[int]]:

@@ -9,7 +9,6 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, DatabaseUnavailableError, Transaction
 
-SCHEMA: Final = "history_source"
 TABLE: Final = "history_source"
 LOADING: Final = "history_loading"
 """Only a database that was restored has this table. It has a row until its dump is loaded."""
@@ -55,7 +54,8 @@ class Source(NamedTuple):
         return time.time_ns() - self.confirmed_ns < CURRENT_NS
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE history_source (id BIGINT PRIMARY KEY, cluster_id BYTEA NOT NULL, "
         "confirmed_ns BIGINT NOT NULL, mismatch TEXT NOT NULL, rewinds BIGINT NOT NULL, "
@@ -68,9 +68,6 @@ def _create(transaction: Transaction) -> None:
     )
     if transaction.kind == "postgresql":  # Users who may read the history need these, too.
         transaction.execute("GRANT SELECT ON history_source, history_removed_feeds TO PUBLIC")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def read_source(transaction: Transaction) -> Source:

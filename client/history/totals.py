@@ -11,7 +11,6 @@ from quorumbook.client.history.records import Standing
 from quorumbook.client.history.source import read_source
 from quorumbook.node.protocol.messages import EXECUTIONS
 
-SCHEMA: Final = "history_totals"
 NEVER: Final = -1
 """In place of the day of an owner's previous fill."""
 _COLUMNS: Final = {
@@ -44,7 +43,8 @@ class ChangedStandings(NamedTuple):
     """None if any account may have changed."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     options = " WITHOUT ROWID" if transaction.kind == "sqlite" else ""
     for table, (key, values) in _COLUMNS.items():
         columns = ", ".join(f"{name} BIGINT NOT NULL" for name in (*key, *values))
@@ -59,7 +59,6 @@ def _create(transaction: Transaction) -> None:
         transaction.execute(f"CREATE INDEX {index}")
 
 
-MIGRATIONS: Final = (_create,)
 _READABLE: Final = "SELECT " + " AND ".join(
     f"has_table_privilege(to_regclass('{table}'), 'SELECT')" for table in TABLES
 )

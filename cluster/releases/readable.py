@@ -10,33 +10,23 @@ import sys
 from contextlib import closing
 from importlib import import_module
 from pathlib import Path
-from typing import Final
 
 from quorumbook.client.history import location
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.driver import UnprovenServerError, read_versions
 from quorumbook.cluster.releases.installing import Releases
+from quorumbook.cluster.runtime.catalogue.migrations import MIGRATIONS as WEB_MIGRATIONS
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.trading_rules import too_old_to_upgrade
+from quorumbook.cluster.services.history.migrations import MIGRATIONS as HISTORY_MIGRATIONS
 from quorumbook.config import ConfigError
 from quorumbook.config.sealed_files import is_sealed
 from quorumbook.config.settler import load_settler
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.python_version import why_python_leaks
-
-WITH_MIGRATIONS: Final = {
-    "client.history": "activity ended_orders parlays proposals revenue schema source totals",
-    "cluster.runtime.catalogue": "change_log gas_days heartbeats "
-    "key_uses key_wallets live_prices live_scores "
-    "member_tables moderation_tables name_skeletons parlay_legs play_tables public_accounts "
-    "recent_prices reward_tables season_boundaries store",
-    "cluster.services.history": "expiry",
-    "cluster.services.webhooks": "queues",
-}
-"""Modules by package. A test finds any that is missing."""
 
 
 def require_recent_release(installed: Path) -> None:
@@ -76,23 +66,20 @@ def require_readable(data: Path) -> None:
     # An operator's login needs a passphrase, and no program runs on that machine.
     history = data / location.FOLDER
     if history.exists() and not is_sealed(history / location.ADDRESS_FILE):
-        _require_known_tables(location.history_address(data))
+        require_known_tables(location.history_address(data))
 
 
-def _require_known_tables(address: str) -> None:
-    modules = [
-        import_module(f"quorumbook.{package}.{name}")
-        for package, names in WITH_MIGRATIONS.items()
-        for name in names.split()
-    ]
+def require_known_tables(address: str) -> None:
+    """Raise DeploymentError if a newer release has changed tables that this one uses."""
+    groups = {**HISTORY_MIGRATIONS, **WEB_MIGRATIONS}
     with (
         closing(open_database(address, create=False)) as database,
         database.transaction(read_only=True) as transaction,
     ):
-        versions = read_versions(transaction, *(one.SCHEMA for one in modules))
-    for module, version in zip(modules, versions, strict=True):
-        if version > len(module.MIGRATIONS):
-            raise DeploymentError(f"a newer version has migrated the {module.SCHEMA} tables")
+        versions = read_versions(transaction, *groups)
+    for (name, migrations), version in zip(groups.items(), versions, strict=True):
+        if version > len(migrations):
+            raise DeploymentError(f"a newer version has migrated the {name} tables")
 
 
 if __name__ == "__main__":

@@ -4,7 +4,8 @@ from itertools import count
 from typing import Final
 
 from quorumbook.client.history.database import Database
-from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms
 from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter
 from quorumbook.cluster.services.rewards.calculator import Calculator
@@ -45,7 +46,7 @@ class RewardedExchange:
         self.do(c.EventCreate(), ScheduleCreate(200, 30, rebate_bps=rebate_bps))
         for market in range(1, markets + 1):
             self.do(c.MarketCreate(1), ScheduleAssign(market, 1), c.MarketOpen(market))
-        database.migrate(reward_tables.SCHEMA, reward_tables.MIGRATIONS)
+        migrate(database)
         with database.transaction() as transaction:
             reward_terms.begin(transaction, FIRST_DAY, b"", 0)
             transaction.execute("UPDATE web_reward_settings SET secret = ?", (SECRET,))

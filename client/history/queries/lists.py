@@ -46,7 +46,7 @@ from quorumbook.client.history.records import (
     StatementEntry,
     TradeRecord,
 )
-from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS, is_summed
+from quorumbook.client.history.revenue import ALL, ALL_PARLAYS, DAY_NS, require_sums
 from quorumbook.client.parlay_legs import ParlayLeg
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
@@ -157,7 +157,7 @@ class ListQueries(Reader):
         order = Order(("market",), oldest_first, cursor)
         where: Where = [("account = ?", [account]), *market_is(parlay)]
         with self._reading() as transaction:
-            if not transaction.has_table(PARLAYS):  # The recorder is of an older release.
+            if not transaction.has_table(PARLAYS):  # A file from before parlays has none.
                 return Page([], "")
             transaction.use_indexes()
             page = read_page(transaction, PastParlay, PARLAY_COLUMNS, PARLAYS, where, order, limit)
@@ -301,10 +301,9 @@ def _search_since(
 ) -> TradeRecord | None:
     if market:
         row = _in_market(transaction, fill_id, market, since_ns)
-    elif is_summed(transaction):
+    else:
+        require_sums(transaction)
         row = _by_days(transaction, fill_id, since_ns)
-    else:  # A recorder of an older version keeps no sums.
-        row = transaction.row(f"{_TRADES} AND fill_id = ? LIMIT 1", (since_ns, fill_id))
     return TradeRecord(*row) if row else None
 
 

@@ -22,7 +22,6 @@ from quorumbook.cluster.cli.commands.reporting.failures import failures_explaine
 from quorumbook.cluster.cli.commands.reporting.result import Result, Table, prints_result
 from quorumbook.cluster.cli.commands.venue_access import read
 from quorumbook.cluster.operations.deploy.play import currency_of
-from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
     Request,
@@ -65,7 +64,6 @@ def _play_store(data: Path) -> Iterator[tuple[str, Store]]:
         database = open_database(address, create=False, limits=MAINTENANCE_LIMITS)
         with closing(Store(database)) as store:
             store.migrate()
-            database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
             yield currency, store
 
 

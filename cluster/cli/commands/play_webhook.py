@@ -14,7 +14,7 @@ from quorumbook.cluster.cli.commands.options.questions import ask_hidden
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
 from quorumbook.cluster.operations.deploy.play import currency_of
-from quorumbook.cluster.runtime.catalogue import moderation_tables
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.webhook import read_webhook, set_webhook
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.web.settings.web_settings import origin_of
@@ -43,7 +43,7 @@ def command(*, sets: bool, off: bool, data: Path) -> Result:
             raise DeploymentError("a webhook needs play money, and the settings of a web process")
         url = _read_address() if sets else ""
         with closing(open_database(find_installation(data).database, create=False)) as database:
-            database.migrate(moderation_tables.SCHEMA, moderation_tables.MIGRATIONS)
+            migrate(database, until="web_moderation")
             with database.transaction() as transaction:
                 if url or off:
                     set_webhook(transaction, url, origin_of(settings.url))

@@ -12,6 +12,7 @@ from quorumbook.client.history.location import FOLDER, history_address
 from quorumbook.cluster.operations.deploy.programs import GRANTER
 from quorumbook.cluster.operations.deploy.starter import start_program
 from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.play_tables import PlaySettings
 from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
 from quorumbook.cluster.runtime.local.secret_files import make_folder
@@ -70,6 +71,6 @@ def terms_lines(root: Path, currency: str) -> list[str]:
 def _tables(root: Path) -> Iterator[Transaction]:
     make_folder(root / FOLDER)
     with closing(open_database(history_address(root))) as database:
-        database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+        migrate(database)
         with database.transaction() as transaction:
             yield transaction

@@ -8,7 +8,6 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Row, Transaction
 
-SCHEMA: Final = "web_changes"
 CHANGES_KEPT: Final = 20_000
 """A reader that is further behind reads the tables instead."""
 _NAMES: Final = {
@@ -87,7 +86,7 @@ def remove_old_changes(transaction: Transaction, most: int) -> int:
     )
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
     """Create what is missing: an older dump may have been restored over some of it."""
     if transaction.kind == "sqlite":
         _create_in_sqlite(transaction)
@@ -145,6 +144,3 @@ def _noting(table: str, action: str) -> str:
     """Return the statement with which a trigger logs a row."""
     names = (f"SELECT '{table}', {_NAMES[table].format(row=row)}" for row in _ROWS[action])
     return f"{_INSERT} {' UNION '.join(names)}"
-
-
-MIGRATIONS: Final = (_create,)

@@ -4,11 +4,9 @@ Those programs count it since their start, and the web processes add up what the
 gained. Amounts are in gwei, because a column would overflow at ten ETH in wei.
 """
 
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from quorumbook.client.history.database import Transaction
-
-SCHEMA: Final = "web_gas"
 
 
 class GasCounter(NamedTuple):
@@ -20,7 +18,8 @@ class GasCounter(NamedTuple):
     gwei: int
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_gas_days (day_ns BIGINT PRIMARY KEY, gwei BIGINT NOT NULL)"
     )
@@ -28,9 +27,6 @@ def _create(transaction: Transaction) -> None:
         "CREATE TABLE web_gas_counters (program TEXT PRIMARY KEY, started_ms BIGINT NOT NULL, "
         "gwei BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def add_gas(transaction: Transaction, counter: GasCounter, day_ns: int) -> None:

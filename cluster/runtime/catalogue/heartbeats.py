@@ -3,19 +3,13 @@
 Nothing uses it now. Its migration stays, because stored databases have its version.
 """
 
-from typing import Final
-
 from quorumbook.client.history.database import Transaction
 
-SCHEMA: Final = "web_heartbeats"
 
-
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_heartbeats (api_key TEXT PRIMARY KEY, account BIGINT NOT NULL, "
         "sent_at BIGINT NOT NULL, due_at BIGINT NOT NULL)"
     )
     transaction.execute("CREATE INDEX web_heartbeats_by_due ON web_heartbeats (due_at)")
-
-
-MIGRATIONS: Final = [_create]

@@ -11,18 +11,15 @@ from typing import Final
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 
-SCHEMA: Final = "web_key_uses"
 _EXEMPT: Final = "exempt "
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_key_uses "
         "(id TEXT PRIMARY KEY, since BIGINT NOT NULL, used_at BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def add_key(key: str, created_at: int, transaction: Transaction) -> None:

@@ -2,20 +2,15 @@
 
 import time
 from collections.abc import Sequence
-from typing import Final
 
 from quorumbook.client.history.database import Transaction
 
-SCHEMA: Final = "web_key_wallets"
 
-
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_key_wallets (address BYTEA PRIMARY KEY, noted_at BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def note(transaction: Transaction, address: bytes) -> None:

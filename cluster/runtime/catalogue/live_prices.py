@@ -8,7 +8,6 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue.recent_prices import note_price
 
-SCHEMA: Final = "web_live_prices"
 _TABLE: Final = "web_live_prices"
 
 
@@ -21,14 +20,12 @@ class LivePrice(NamedTuple):
     read_ns: int
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         f"CREATE TABLE {_TABLE} (series TEXT PRIMARY KEY, value TEXT NOT NULL, "
         "at_ns BIGINT NOT NULL, read_ns BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def read_live_prices(transaction: Transaction) -> dict[str, LivePrice] | None:

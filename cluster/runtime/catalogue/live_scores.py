@@ -9,7 +9,6 @@ from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 
-SCHEMA: Final = "web_live_scores"
 _KEPT_NS: Final = 3_600 * 10**9
 ScoreStatus = Literal["playing", "suspended", "finished"]
 
@@ -32,16 +31,14 @@ class LiveScore(NamedTuple):
     """When a newer reading is overdue."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_live_scores (event BIGINT PRIMARY KEY, event_name TEXT NOT NULL, "
         "status TEXT NOT NULL, home TEXT NOT NULL, away TEXT NOT NULL, home_score BIGINT, "
         "away_score BIGINT, clock TEXT NOT NULL, period TEXT NOT NULL, read_ns BIGINT NOT NULL, "
         "stale_ns BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def read_scores(transaction: Transaction) -> list[LiveScore]:

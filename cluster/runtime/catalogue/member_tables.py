@@ -11,12 +11,14 @@ from typing import Final, Literal
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 
-SCHEMA: Final = "web_members"
+LOCK: Final = "web_members"
+"""The name of the lock that orders the writes to these tables."""
 LINKS: Final = "web_member_links"
 MemberState = Literal["active", "banned", "forgotten"]
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     for statement in (
         (
             "TABLE web_member_states (address BYTEA PRIMARY KEY, state TEXT NOT NULL, "
@@ -46,9 +48,6 @@ def _create(transaction: Transaction) -> None:
         "INDEX web_breaks_by_time ON web_breaks (asked_at)",
     ):
         transaction.execute(f"CREATE {statement}")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def state_of(transaction: Transaction, address: bytes) -> MemberState:

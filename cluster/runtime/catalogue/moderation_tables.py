@@ -13,7 +13,8 @@ import msgspec
 from quorumbook.client.history.database import Transaction
 from quorumbook.config.json_text import decode_json
 
-SCHEMA: Final = "web_moderation"
+LOCK: Final = "web_moderation"
+"""The name of the lock that orders the writes to these tables."""
 REQUESTS: Final = "web_moderation_requests"
 FOUNDER: Final = b""
 """Stands for the operator's login and the command line, which have no wallet."""
@@ -30,7 +31,8 @@ Role = Literal["founder", "moderator", "member"]
 State = Literal["waiting", "done", "failed"]
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     for statement in (
         (
             "TABLE web_moderators (address BYTEA PRIMARY KEY, role TEXT NOT NULL, "
@@ -52,9 +54,6 @@ def _create(transaction: Transaction) -> None:
         ),
     ):
         transaction.execute(f"CREATE {statement}")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 class Request(NamedTuple):
@@ -108,7 +107,7 @@ def add_request(
     The state "done" only records an action that needs no granter.
     """
     request_id = request_id or secrets.token_hex(16)
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     ((last_ns,),) = transaction.rows("SELECT max(asked_ns) FROM web_moderation_requests")
     asked_ns = max(time.time_ns(), (last_ns or 0) + 1)  # The clocks of web processes differ.
     transaction.execute(

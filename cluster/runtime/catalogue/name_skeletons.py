@@ -12,12 +12,12 @@ from blake3 import blake3
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.cluster.runtime.parsing.look_alikes import skeleton
 
-SCHEMA: Final = "web_name_skeletons"
 TABLE: Final = "web_name_skeletons"
 _AT_ONCE: Final = 1_000
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     # An older dump may have been restored beside the table.
     transaction.execute(
         f"CREATE TABLE IF NOT EXISTS {TABLE} (address BYTEA PRIMARY KEY, "
@@ -26,9 +26,6 @@ def _create(transaction: Transaction) -> None:
     for column in ("as_written", "in_lower_case"):
         transaction.execute(f"CREATE INDEX IF NOT EXISTS {TABLE}_{column} ON {TABLE} ({column})")
     index_all_names(transaction)
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def index_all_names(transaction: Transaction) -> None:

@@ -10,7 +10,6 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.driver import on_conflict
 
-SCHEMA: Final = "web_parlay_legs"
 LEGS: Final = "web_parlay_legs"
 _TERMS: Final = "web_parlay_terms"
 
@@ -62,7 +61,8 @@ class Offer(NamedTuple):
     """By market."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         f"CREATE TABLE {LEGS} (market BIGINT PRIMARY KEY, market_name TEXT NOT NULL, "
         "match BIGINT NOT NULL, yes_price BIGINT NOT NULL, no_price BIGINT NOT NULL, "
@@ -76,9 +76,6 @@ def _create(transaction: Transaction) -> None:
         "places BIGINT NOT NULL, expires_ns BIGINT NOT NULL, reserved_room BIGINT NOT NULL, "
         "reserved_cash BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def read_offer(transaction: Transaction) -> Offer:

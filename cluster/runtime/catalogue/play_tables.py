@@ -1,7 +1,6 @@
 """The tables of play money: settings, invitations, and the wallets that have joined.
 
-Only an exchange with play money has them. They have migrations of their own, so an older program
-can still use the other tables.
+With real money they stay empty. `migrations.py` creates them.
 """
 
 import re
@@ -11,7 +10,8 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 
-SCHEMA: Final = "web_play"
+LOCK: Final = "web_play"
+"""The name of the lock that orders the writes to these tables."""
 DEFAULT_GRANT: Final = 1_000_000_000
 _DIGITS: Final = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 _MISREAD: Final = str.maketrans("OIL", "011")
@@ -22,37 +22,6 @@ _INVITATIONS: Final = (
     "(SELECT COUNT(*) FROM web_play_users WHERE invitation = code), expires_at "
     "FROM web_play_invitations"
 )
-
-
-def _create(transaction: Transaction) -> None:
-    for statement in (
-        (
-            "TABLE web_play_settings (id BIGINT PRIMARY KEY, grant_amount BIGINT NOT NULL, "
-            "invitation_only BIGINT NOT NULL)"
-        ),
-        (
-            "TABLE web_play_invitations (code TEXT PRIMARY KEY, label TEXT NOT NULL, "
-            "places BIGINT NOT NULL, created_at BIGINT NOT NULL, expires_at BIGINT NOT NULL)"
-        ),
-        (
-            "TABLE web_play_users (address BYTEA PRIMARY KEY CHECK (length(address) = 20), "
-            "invitation TEXT NOT NULL, joined_at BIGINT NOT NULL, waits_since BIGINT NOT NULL)"
-        ),
-        "INDEX web_play_users_invited ON web_play_users (invitation)",
-        "INDEX web_play_users_waiting ON web_play_users (waits_since) WHERE waits_since > 0",
-        (
-            "TABLE web_play_seasons (number BIGINT PRIMARY KEY, name TEXT NOT NULL, "
-            "began_at BIGINT NOT NULL, ended_at BIGINT NOT NULL)"
-        ),
-        (
-            "TABLE web_play_results (saved_at BIGINT NOT NULL, address BYTEA NOT NULL, "
-            "profit BIGINT NOT NULL, volume BIGINT NOT NULL, PRIMARY KEY (saved_at, address))"
-        ),
-    ):
-        transaction.execute(f"CREATE {statement}")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 class PlaySettings(NamedTuple):
@@ -97,7 +66,7 @@ def change_settings(
     transaction: Transaction, *, grant: int | None = None, invitation_only: bool | None = None
 ) -> PlaySettings:
     """Change the settings that are given, and return all."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     old = read_settings(transaction)
     new = PlaySettings(
         grant or old.grant, old.invitation_only if invitation_only is None else invitation_only

@@ -7,17 +7,14 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 
-SCHEMA: Final = "web_public_accounts"
 TABLE: Final = "web_public_accounts"
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE web_public_accounts (address BYTEA PRIMARY KEY, is_public BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = [_create]
 
 
 def is_public(address: bytes, transaction: Transaction) -> bool:

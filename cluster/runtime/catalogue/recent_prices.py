@@ -9,22 +9,19 @@ from typing import Final
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-SCHEMA: Final = "web_recent_prices"
 _TABLE: Final = "web_recent_prices"
 SLOTS: Final = 750
 _STEPS_NS: Final = tuple(seconds * NANOSECONDS_PER_SECOND for seconds in (1, 15, 240, 3_600))
 _KEY: Final = ("series", "step_ns", "slot")
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         f"CREATE TABLE IF NOT EXISTS {_TABLE} (series TEXT NOT NULL, step_ns BIGINT NOT NULL, "
         "slot BIGINT NOT NULL, at_ns BIGINT NOT NULL, value TEXT NOT NULL, "
         "PRIMARY KEY (series, step_ns, slot))"
     )
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def note_price(transaction: Transaction, series: str, at_ns: int, value: str) -> None:

@@ -16,7 +16,7 @@ from quorumbook.client.history.past_books import created_ns
 from quorumbook.client.history.positions import read_costs_at
 from quorumbook.client.history.records import EntryType
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.runtime.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.play_tables import LOCK
 from quorumbook.cluster.runtime.catalogue.season_boundaries import Boundary
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.node.domain.terms import RESOLVED, VOIDED
@@ -54,7 +54,7 @@ def note_refund(
 
     A gain is due with a minus. Nothing is due if another request has refunded the market.
     """
-    transaction.lock(SCHEMA)  # No season may begin meanwhile.
+    transaction.lock(LOCK)  # No season may begin meanwhile.
     if refunding_request(transaction, market.number) not in {"", request}:
         return {}
     ((decided_ns,),) = transaction.rows(

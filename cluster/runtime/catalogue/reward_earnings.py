@@ -6,7 +6,7 @@ from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.runtime.catalogue.reward_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.reward_tables import LOCK
 from quorumbook.cluster.runtime.catalogue.reward_terms import LEAST, Settings, read_settings
 
 Kind = Literal["liquidity", "referral", "refund"]
@@ -59,7 +59,7 @@ def save_day(
     statement: bytes = b"",
 ) -> None:
     """Replace what a day has earned, unless the day is final. Its end makes it so."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     if transaction.row(
         f"SELECT 1 FROM web_reward_days WHERE day_ns = ? AND {_IS_FINAL}",  # noqa: S608
         (day_ns,),

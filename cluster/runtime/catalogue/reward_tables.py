@@ -5,10 +5,10 @@ They have migrations of their own, so an older program can still use the other t
 
 from typing import Final
 
-from quorumbook.client.history.database import DatabaseError, Transaction
-from quorumbook.client.history.driver import read_versions
+from quorumbook.client.history.database import Transaction
 
-SCHEMA: Final = "web_rewards"
+LOCK: Final = "web_rewards"
+"""The name of the lock that orders the writes to these tables."""
 _TABLES: Final = {
     "web_reward_settings": """
         id BIGINT NOT NULL, secret BYTEA NOT NULL, first_day_ns BIGINT NOT NULL,
@@ -58,19 +58,9 @@ _INDEXES: Final = {
 }
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     for table, columns in _TABLES.items():
         transaction.execute(f"CREATE TABLE {table} ({columns})")
     for table, column in _INDEXES.items():
         transaction.execute(f"CREATE INDEX {table}_by_{column} ON {table} ({column})")
-
-
-MIGRATIONS: Final = (_create,)
-
-
-def has_tables(transaction: Transaction) -> bool:
-    """Return whether a database has them. Raises DatabaseError for newer tables."""
-    (version,) = read_versions(transaction, SCHEMA)
-    if version > len(MIGRATIONS):
-        raise DatabaseError("a newer version has written the tables of rewards: upgrade this one")
-    return bool(version)

@@ -12,7 +12,7 @@ from msgspec import Meta, Struct
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.revenue import DAY_NS
-from quorumbook.cluster.runtime.catalogue.reward_tables import has_tables
+from quorumbook.cluster.runtime.catalogue.migrations import has_group
 from quorumbook.node.domain.terms import CLOSED, RESOLVED, VOIDED
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
@@ -110,7 +110,7 @@ def in_force[Terms: (Pool, ReferralTerms)](changes: Sequence[Terms], time_ns: in
 
 def read_settings(transaction: Transaction) -> Settings | None:
     """Return the settings; None if rewards were never turned on."""
-    if not has_tables(transaction):
+    if not has_group(transaction, "web_rewards"):
         return None
     row = transaction.row(
         "SELECT secret, first_day_ns, vault, inbox_cursor FROM web_reward_settings"

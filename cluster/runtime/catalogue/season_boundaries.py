@@ -3,25 +3,21 @@
 The table has migrations of its own, so an older program can still use the other tables.
 """
 
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.history.source import require_readable
 from quorumbook.node.protocol.messages import EXECUTIONS
 
-SCHEMA: Final = "web_season_boundaries"
 
-
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     # An older dump may have been restored beside the table.
     transaction.execute(
         "CREATE TABLE IF NOT EXISTS web_season_boundaries (saved_at BIGINT PRIMARY KEY, "
         "stamp_ns BIGINT NOT NULL, log_index BIGINT NOT NULL, ordinal BIGINT NOT NULL, "
         "recorded_ns BIGINT NOT NULL, next_address BYTEA NOT NULL, is_saved BIGINT NOT NULL)"
     )
-
-
-MIGRATIONS: Final = (_create,)
 
 
 class Boundary(NamedTuple):

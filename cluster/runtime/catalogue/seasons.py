@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import require_readable
-from quorumbook.cluster.runtime.catalogue.play_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.play_tables import LOCK
 from quorumbook.cluster.runtime.catalogue.refunds import refunded_totals
 from quorumbook.cluster.runtime.catalogue.season_boundaries import add_boundary, unsaved_boundaries
 from quorumbook.cluster.runtime.catalogue.season_totals import read_page, save_page, totals_at
@@ -41,7 +41,7 @@ def begin_season(transaction: Transaction, written: str) -> Season:
     name = " ".join(written.split())
     if not (0 < len(name) <= NAME_CHARACTERS_MAX and without_joiners(name).isprintable()):
         raise ValueError(f"a season's name has 1 to {NAME_CHARACTERS_MAX} visible characters")
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     seasons = all_seasons(transaction)
     if any(one.name.casefold() == name.casefold() for one in seasons):
         raise ValueError(f"there is a season {name!r} already")
@@ -52,7 +52,7 @@ def begin_season(transaction: Transaction, written: str) -> Season:
 
 def end_season(transaction: Transaction) -> Season:
     """End the season that runs. Raises ValueError, DatabaseError."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     seasons = all_seasons(transaction)
     if not seasons or seasons[0].ended_at:
         raise ValueError("no season runs")

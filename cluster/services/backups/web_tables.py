@@ -18,17 +18,13 @@ from quorumbook.client.history.database import (
     open_database,
 )
 from quorumbook.cluster.runtime.catalogue import (
-    gas_days,
-    key_wallets,
     member_tables,
     moderation_tables,
     name_skeletons,
     play_tables,
-    public_accounts,
-    reward_tables,
-    season_boundaries,
 )
-from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA, now_ms
+from quorumbook.cluster.runtime.catalogue.migrations import FIRST, MIGRATIONS, migrate
+from quorumbook.cluster.runtime.catalogue.store import now_ms
 
 PICTURES: Final = "web_pictures"
 _NEVER_COPIED: Final = (
@@ -41,17 +37,14 @@ _NEVER_COPIED: Final = (
 """People log in again, so no login that has ended can return. Requests expire in minutes.
 The log of changes comes last, because deleting the others adds to it."""
 _LEADERBOARD: Final = "web_leaderboard"
-_OTHER_SCHEMAS: Final = (
-    play_tables,
-    public_accounts,
-    reward_tables,
-    key_wallets,
-    moderation_tables,
-    member_tables,
-    season_boundaries,
-    gas_days,
+_GROUPS_LEFT_OUT: Final = frozenset(
+    {
+        *("web_changes", "web_heartbeats", "web_key_uses", "web_name_skeletons"),
+        *("web_live_prices", "web_live_scores", "web_recent_prices", "web_parlay_legs"),
+    }
 )
-"""Modules with tables and migrations of their own, which a database may lack."""
+"""Their rows are short-lived, or derived from others. All others are copied, also a new one."""
+_GROUPS: Final = {name: group for name, group in MIGRATIONS.items() if name not in _GROUPS_LEFT_OUT}
 _ROWS: Final = 200
 """In memory at a time; a picture is a row."""
 
@@ -68,16 +61,12 @@ def copy_tables(database: Database, target: Path, *, pictures: bool = True) -> b
 
     The file has the version of the database's tables. Raises DatabaseError.
     """
-    version = database.version(SCHEMA)
-    others = [(one, database.version(one.SCHEMA)) for one in _OTHER_SCHEMAS]
-    if version > len(MIGRATIONS) or any(found > len(one.MIGRATIONS) for one, found in others):
+    versions = {name: database.version(name) for name in _GROUPS}
+    if any(version > len(_GROUPS[name]) for name, version in versions.items()):
         raise DatabaseError(f"a newer version wrote {database.name}: back it up with that version")
     digest = blake3()
     with closing(open_database(target, limits=MAINTENANCE_LIMITS)) as copy:
-        copy.migrate(SCHEMA, MIGRATIONS[:version])
-        for one, found in others:
-            if found:
-                copy.migrate(one.SCHEMA, one.MIGRATIONS[:found])
+        copy.migrate_all({name: _GROUPS[name][:version] for name, version in versions.items()})
         with (
             database.transaction(read_only=True, limits=MAINTENANCE_LIMITS) as source,
             copy.transaction() as written,
@@ -127,12 +116,12 @@ def load_tables(file: Path, database: Database, *, only: str = "") -> None:
 
     A key is revoked afterwards if it is in either of the two. Raises DatabaseError.
     """
-    database.migrate(SCHEMA, MIGRATIONS)
+    migrate(database, until=FIRST)
     with closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy:
-        copy.migrate(SCHEMA, MIGRATIONS)
-        for other in _OTHER_SCHEMAS:
-            for one in (database, copy) if copy.version(other.SCHEMA) else ():
-                one.migrate(other.SCHEMA, other.MIGRATIONS)
+        migrate(copy, until=FIRST)
+        groups = {name: group for name, group in _GROUPS.items() if copy.version(name)}
+        database.migrate_all(groups)
+        copy.migrate_all(groups)
         with (
             copy.transaction(read_only=True) as source,
             database.transaction(limits=MAINTENANCE_LIMITS) as target,
@@ -197,7 +186,7 @@ def revoke_keys_made_between(database: Database, after_ns: int, before_ns: int) 
 def revoke_keys_of(file: Path, database: Database, *, made_after_ns: int = 2**63 - 1) -> int:
     """Revoke the keys that are revoked in a copy, or that it has from after a time; count them."""
     with closing(open_database(file, create=False, limits=MAINTENANCE_LIMITS)) as copy:
-        copy.migrate(SCHEMA, MIGRATIONS)
+        migrate(copy, until=FIRST)
         with copy.transaction(read_only=True) as source:
             ended = source.rows(
                 "SELECT revoked_at, id FROM web_keys WHERE revoked_at > 0 OR created_at > ?",

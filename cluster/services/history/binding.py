@@ -4,19 +4,12 @@ import asyncio
 from typing import TYPE_CHECKING
 
 from quorumbook.client.history import (
-    activity,
-    ended_orders,
-    parlays,
-    proposals,
-    revenue,
-    schema,
     source,
-    totals,
 )
 from quorumbook.client.history.database import Database
 from quorumbook.client.history.log_marks import Verified, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError, OtherClusterError, update_source
-from quorumbook.cluster.services.history import expiry
+from quorumbook.cluster.services.history.migrations import MIGRATIONS
 
 if TYPE_CHECKING:
     from quorumbook.client.streams.reader import Reader
@@ -26,15 +19,7 @@ def create_tables(database: Database) -> None:
     """Create the tables of the history, or bring them up to date. Raises DatabaseError."""
     with database.transaction(read_only=True) as transaction:
         source.require_loaded(transaction, only_dump=True)
-    database.migrate(schema.SCHEMA, schema.MIGRATIONS)
-    database.migrate(source.SCHEMA, source.MIGRATIONS)
-    database.migrate(revenue.SCHEMA, revenue.MIGRATIONS)
-    database.migrate(totals.SCHEMA, totals.MIGRATIONS)
-    database.migrate(activity.SCHEMA, activity.MIGRATIONS)
-    database.migrate(parlays.SCHEMA, parlays.MIGRATIONS)
-    database.migrate(proposals.SCHEMA, proposals.MIGRATIONS)
-    database.migrate(ended_orders.SCHEMA, ended_orders.MIGRATIONS)
-    database.migrate(expiry.SCHEMA, expiry.MIGRATIONS)
+    database.migrate_all(MIGRATIONS)
 
 
 def prepare(database: Database) -> None:

@@ -20,7 +20,6 @@ from quorumbook.cluster.services.history.other_servers import MONTHS_LOCK
 from quorumbook.node.domain.events import ORDER_CLOSED
 from quorumbook.node.protocol.messages import EXECUTIONS
 
-SCHEMA: Final = "history_expiry"
 STEP_EVENTS: Final = 20_000
 """Old events that one transaction reads, beyond twice as many as it has recorded."""
 _STEP_ROWS: Final = 1_000
@@ -37,15 +36,13 @@ class Expiry(NamedTuple):
     """Those that ended before this time are gone."""
 
 
-def _create(transaction: Transaction) -> None:
+def create_tables(transaction: Transaction) -> None:
+    """Create what this module stores. Only the list of migrations calls this."""
     transaction.execute(
         "CREATE TABLE history_expiry (id BIGINT PRIMARY KEY, keep_ns BIGINT NOT NULL, "
         "expired_ns BIGINT NOT NULL, rewinds BIGINT NOT NULL)"
     )
     transaction.execute("INSERT INTO history_expiry VALUES (1, 0, 0, 0)")
-
-
-MIGRATIONS: Final = (_create,)
 
 
 def read_expiry(database: Database) -> Expiry:

@@ -13,7 +13,8 @@ from quorumbook.client.history.database import (
     WaitLimits,
     open_database,
 )
-from quorumbook.cluster.runtime.catalogue.store import LIMITS, MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.catalogue.migrations import FIRST, MIGRATIONS, migrate
+from quorumbook.cluster.runtime.catalogue.store import LIMITS
 from quorumbook.cluster.runtime.catalogue.tables import (
     Entry,
     Key,
@@ -49,8 +50,7 @@ class CatalogueAccess:
         if self._database is None:
             database = open_database(self._address, limits=LIMITS)
             try:
-                if database.version(SCHEMA) != len(MIGRATIONS):
-                    database.migrate(SCHEMA, MIGRATIONS)
+                migrate(database, until=FIRST)
             except BaseException:
                 database.close()
                 raise
@@ -84,7 +84,7 @@ class CatalogueAccess:
         if not self._address.startswith(POSTGRESQL) and not Path(self._address).exists():
             return {}
         with closing(open_database(self._address, create=False, limits=_AT_ONCE)) as database:
-            if database.version(SCHEMA) < len(MIGRATIONS):
+            if database.version(FIRST) < len(MIGRATIONS[FIRST]):
                 return {}
             with database.transaction(read_only=True) as transaction:
                 return read(transaction, keys)

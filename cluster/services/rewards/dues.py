@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue.reward_earnings import totals_of
-from quorumbook.cluster.runtime.catalogue.reward_tables import SCHEMA
+from quorumbook.cluster.runtime.catalogue.reward_tables import LOCK
 from quorumbook.cluster.runtime.catalogue.reward_terms import LEAST, Settings
 from quorumbook.node.domain.units import MAX_SUPPLY
 
@@ -51,7 +51,7 @@ def note_payments(
     transaction: Transaction, vault: bytes, cursor: int, payments: Sequence[tuple[int, bytes, int]]
 ) -> None:
     """Copy final payments, each with its number, owner and amount. A second time does no harm."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     for number, address, amount in payments:
         transaction.execute(
             "INSERT INTO web_reward_payments VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
@@ -67,7 +67,7 @@ def note_payments(
 
 def next_dues(transaction: Transaction, most: int, limit: int) -> list[Due]:
     """Return the largest amounts up to `most` that may be paid now."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     rows = transaction.rows(_LARGEST, (LEAST, most, time.time_ns(), limit))
     dues = (Due(bytes(address), _refresh(transaction, address)) for address, _ in rows)
     return [one for one in dues if one.amount >= LEAST]
@@ -87,7 +87,7 @@ def postpone(transaction: Transaction, addresses: Sequence[bytes]) -> None:
 
 def reserve(transaction: Transaction, wallet: bytes, dues: Mapping[int, Due]) -> int:
     """Note the first payments, by nonce, that no other payer has taken; return how many."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     for count, (nonce, due) in enumerate(dues.items()):
         if totals_of(transaction, due.address).owed < due.amount or not transaction.execute(
             "INSERT INTO web_reward_pending VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",

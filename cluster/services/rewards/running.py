@@ -11,8 +11,8 @@ import structlog
 from quorumbook.client import ClientError
 from quorumbook.client.history.database import Transaction, open_database
 from quorumbook.client.history.source import require_loaded
+from quorumbook.cluster.runtime.catalogue.migrations import has_group
 from quorumbook.cluster.runtime.catalogue.reward_earnings import total_due
-from quorumbook.cluster.runtime.catalogue.reward_tables import has_tables
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.runtime.output.visible_text import visible
@@ -69,7 +69,7 @@ async def run_payer(
 
 
 def _due(transaction: Transaction) -> int:
-    return total_due(transaction)[1] if has_tables(transaction) else 0
+    return total_due(transaction)[1] if has_group(transaction, "web_rewards") else 0
 
 
 async def _repeat(name: str, step: Callable[[], Awaitable[bool]], status: PayerStatus) -> None:

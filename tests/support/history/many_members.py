@@ -21,7 +21,7 @@ from quorumbook.client.history.records import EntryType, StatementEntry
 from quorumbook.client.history.schema import ENTRY_COLUMNS, PARTITIONED
 from quorumbook.client.history.source import update_source
 from quorumbook.client.record_types.records import MarketRecord
-from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.name_skeletons import is_look_alike
 from quorumbook.cluster.runtime.catalogue.refunds import refunds_of, refunds_since
 from quorumbook.cluster.runtime.catalogue.seasons import begin_season
@@ -69,7 +69,7 @@ def fill(database: Database, members: int) -> None:
     """Add members who have all traded in market 1, in pairs, and got a refund of market 2."""
     prepare(database)
     Store(database).migrate()
-    database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+    migrate(database)
     with database.transaction(limits=MAINTENANCE_LIMITS) as transaction:
         run, address = transaction.execute, "CAST(printf('%020d', n) AS BLOB)"
         if database.kind == "postgresql":

@@ -12,7 +12,8 @@ from quorumbook.cluster.cli.commands.options.subjects import typed_address
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.operations.deploy.payer import maker_file
 from quorumbook.cluster.operations.machines import roles
-from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.play_money import play_currency
@@ -32,7 +33,7 @@ def open_tables(data: Path, *, read_only: bool = False) -> Iterator[Transaction]
         ) as database,
     ):
         if not read_only:
-            database.migrate(reward_tables.SCHEMA, reward_tables.MIGRATIONS)
+            migrate(database, until="web_rewards")
         with database.transaction(read_only=read_only) as transaction:
             yield transaction
 

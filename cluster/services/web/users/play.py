@@ -7,7 +7,7 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue import play_tables
-from quorumbook.cluster.runtime.catalogue.store import WAIT_SECONDS, Store, now_ms, too_slow
+from quorumbook.cluster.runtime.catalogue.store import Store, now_ms
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Shares
 from quorumbook.cluster.services.web.transport.fairness.token_bucket import Rate, TokenBucket
 from quorumbook.cluster.services.web.transport.http.problems import Problem
@@ -24,19 +24,16 @@ class Play:
     def __init__(self, store: Store, shares: Shares) -> None:
         """Use the database of the web processes."""
         self._store = store
-        self._has_tables = False
         self._finding = asyncio.Lock()
         self._shares = shares
         self._of_all = TokenBucket(Rate.hourly(ALL_UNINVITED_AN_HOUR), shares.clock())
 
     async def read[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` reads from the tables of play money."""
-        await self._make_tables()
         return await self._store.read(work)
 
     async def write[Found](self, work: Callable[[Transaction], Found]) -> Found:
         """Return what `work` returns once its changes are durable."""
-        await self._make_tables()
         return await self._store.write(work)
 
     async def partners(self, members: list[int]) -> dict[int, Partner]:
@@ -50,7 +47,6 @@ class Play:
 
     async def join(self, address: bytes, code: str, peer: str) -> None:
         """Let a wallet wait for its grant. Only its first call uses a place of an invitation."""
-        await self._make_tables()
         if await self._store.write(lambda one: play_tables.ask_again(one, address)):
             return
         if not code and not (await self.read(play_tables.read_settings)).invitation_only:
@@ -61,22 +57,10 @@ class Play:
         self._shares.of_address(peer).take(Quota.JOINS)
         self._shares.take(Quota.JOINS, self._of_all, 1)
 
-    async def _make_tables(self) -> None:
-        """Do it only once: a dump that is being restored would fail on new tables."""
-        if not self._has_tables:
-            self._store.check()
-            database = self._store.database
-            making = asyncio.to_thread(database.migrate, play_tables.SCHEMA, play_tables.MIGRATIONS)
-            try:
-                await asyncio.wait_for(making, WAIT_SECONDS)
-            except TimeoutError as error:
-                raise too_slow(database, WAIT_SECONDS) from error
-            self._has_tables = True
-
 
 def admit(transaction: Transaction, address: bytes, code: str) -> None:
     """Add a wallet to the users. Raises Problem."""
-    transaction.lock(play_tables.SCHEMA)  # Two processes must not give away one last place.
+    transaction.lock(play_tables.LOCK)  # Two processes must not give away one last place.
     if play_tables.ask_again(transaction, address):
         return
     if code:

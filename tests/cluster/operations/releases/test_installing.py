@@ -18,7 +18,6 @@ from quorumbook.cluster.releases.installing import (
     pack,
     receipt_in,
 )
-from quorumbook.cluster.releases.readable import WITH_MIGRATIONS
 from tests.cluster.operations.releases.server import Server
 from tests.support.paths import ROOT
 from tests.support.releases import commit_release
@@ -110,24 +109,6 @@ def test_release_refuses_tables_of_a_newer_one(server: Server, tmp_path: Path) -
         assert steps.why_unreadable(release) == ""
         database.migrate(schema.SCHEMA, [*schema.MIGRATIONS, lambda _: None])
     assert steps.why_unreadable(release) == "a newer version has migrated the history tables"
-
-
-def test_check_knows_all_migrations() -> None:
-    found = subprocess.check_output(
-        [
-            "grep",
-            "-rl",
-            "--include=*.py",
-            "--exclude-dir=node_modules",
-            "^MIGRATIONS",
-            "client",
-            "cluster",
-        ],
-        cwd=ROOT,
-        text=True,
-    )
-    known = {f"{at}.{name}.py" for at, names in WITH_MIGRATIONS.items() for name in names.split()}
-    assert set(found.replace("/", ".").split()) == known
 
 
 def test_installed_release_repairs_itself_without_a_checkout(tmp_path: Path) -> None:

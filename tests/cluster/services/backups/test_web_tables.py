@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.catalogue.migrations import FIRST, MIGRATIONS, migrate
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.backups import contents
 from quorumbook.cluster.services.backups.database_restore import RestoredTables, restore_tables
@@ -51,7 +51,7 @@ def server() -> Iterator[PostgresqlServer]:
 
 
 def add_key(database: Database, name: str, created_at: int, revoked_at: int = 0) -> None:
-    database.migrate(SCHEMA, MIGRATIONS)
+    migrate(database, until=FIRST)
     with database.transaction() as transaction:
         KEYS.insert(transaction, ApiKey(name, 1, "Bot", 2, "", created_at, 0, "owner", revoked_at))
 
@@ -118,7 +118,7 @@ def test_empty_successor_of_a_lost_database_does_not_hide_its_copies(
     add_key(lost, "after the backup", 20)
     assert all(job.run() for job in schedule.jobs)
     if has_tables:
-        new.migrate(SCHEMA, MIGRATIONS)
+        migrate(new, until=FIRST)
     for _ in range(TABLES_COPIES_KEPT):
         back_up(address)
 
@@ -173,13 +173,13 @@ def test_tables_of_an_older_version_are_copied_unchanged_and_migrated_at_the_res
     make: Maker, tmp_path: Path
 ) -> None:
     (_, old), (_, new) = make("old"), make("new")
-    old.migrate(SCHEMA, MIGRATIONS[:2])
+    old.migrate(FIRST, MIGRATIONS[FIRST][:2])
     with old.transaction() as transaction:
         transaction.execute("INSERT INTO web_keys VALUES ('early', 1, '', 2, '', 10, 0, 0)")
     copy_tables(old, tmp_path / "copy")
     load_tables(tmp_path / "copy", new)
 
-    assert (old.version(SCHEMA), valid(new)) == (2, {"early"})
+    assert (old.version(FIRST), valid(new)) == (2, {"early"})
 
 
 def test_damaged_copy_gives_way_to_the_one_before_with_a_warning(

@@ -150,9 +150,12 @@ def test_what_an_older_recorder_has_left_out_is_added(address: str, tmp_path: Pa
     crowd.execute(accounts.WithdrawRequest(ME, 5 * USDC))
     with older_recorder(), crowd.history(address) as history:
         (order,) = history.orders(4, limit=1).items
-        assert history.find_order(order.order_id) == order
+        with pytest.raises(DatabaseError, match="start a recorder of this version"):
+            history.find_order(order.order_id)
         with pytest.raises(DatabaseError, match="start a recorder of this version"):
             report_of(address)
+    with crowd.history(address) as history:
+        assert history.find_order(order.order_id) == order
 
     for place in (address, tmp_path / "at once.db"):
         crowd.history(place).close()

@@ -10,7 +10,8 @@ from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import EntryType, PastOrder
 from quorumbook.client.history.statements import CARRIED_PURCHASES
-from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.node.domain.terms import Intent
@@ -239,7 +240,7 @@ def test_tax_report_knows_the_purchases_of_removed_months(address: str, tmp_path
 def test_removal_waits_for_the_payer_of_rewards(address: str, tmp_path: Path) -> None:
     traded_for_two_months(address, tmp_path)
     with closing(open_database(address)) as database:
-        database.migrate(reward_tables.SCHEMA, reward_tables.MIGRATIONS)
+        migrate(database)
         with database.transaction() as transaction:
             reward_terms.begin(transaction, FEBRUARY_NS - 2 * DAY_NS, bytes(20), 0)
 

@@ -1,11 +1,12 @@
 """Revenue by day and by market agrees with the engine's own accounts."""
 
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from quorumbook.client.history import History
+from quorumbook.client.history import History, profits
 from quorumbook.client.history.database import DatabaseError, open_database
 from quorumbook.client.history.revenue import DAY_NS, TABLES
 from quorumbook.cluster.services.history import writer
@@ -82,8 +83,13 @@ def test_sums_that_an_older_recorder_has_left_out_are_computed(
     with monkeypatch.context() as older:
         for name in ("add_entries", "mark_summed"):
             older.setattr(writer, name, lambda *_: None)
-        with exchange.history(address) as history, pytest.raises(DatabaseError, match="recorder"):
-            history.revenue()
+        older.setattr(profits, "ENTRIES_MOST", 0)
+        with exchange.history(address) as history:
+            for query in (history.revenue, partial(history.find_trade, 1)):
+                with pytest.raises(DatabaseError, match="recorder"):
+                    query()
+            with pytest.raises(DatabaseError, match="recorder"):
+                history.profits(ME)
     with exchange.history(tmp_path / "at once.db") as history:
         expected = history.revenue(maker=WALLET)
     with exchange.history(address) as history:

@@ -30,7 +30,6 @@ from quorumbook.cluster.operations.machines.own_keys import verifier_of
 from quorumbook.cluster.operations.machines.server_settings import database_setup
 from quorumbook.cluster.runtime.catalogue import (
     moderation_tables,
-    play_tables,
     reward_terms,
     webhook,
 )
@@ -91,7 +90,6 @@ def query(address: str, statement: str) -> list[Row]:
 def migrate_web(address: str) -> None:
     with closing(Store(open_database(address))) as store:
         store.migrate()
-        store.database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
 
 
 def record(exchange: Exchange, address: str) -> None:

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.source import update_source
-from quorumbook.cluster.runtime.catalogue import play_tables
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.seasons import (
     Season,
     all_seasons,
@@ -60,7 +60,7 @@ def board(address: str, tmp_path: Path) -> Iterator[Seasons]:
     made = Seasons(address, tmp_path)
     with made.history, closing(made.store):
         prepare(made.store.database)
-        made.store.database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+        migrate(made.store.database)
         yield made
 
 

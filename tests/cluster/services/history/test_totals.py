@@ -88,7 +88,7 @@ def drop_totals(database: Database) -> None:
             transaction.execute(f"DROP TABLE {table}")
         for index in ("history_accounts_address", "history_accounts_owner"):
             transaction.execute(f"DROP INDEX {index}")
-        transaction.execute("DELETE FROM schema_versions WHERE name = ?", (totals.SCHEMA,))
+        transaction.execute("DELETE FROM schema_versions WHERE name = 'history_totals'")
 
 
 @contextmanager

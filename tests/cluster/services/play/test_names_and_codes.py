@@ -24,7 +24,6 @@ from tests.support.terminal import Terminal
 def database(tmp_path: Path) -> Iterator[Database]:
     with closing(Store(open_database(tmp_path / "web.db"))) as store:
         store.migrate()
-        store.database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
         with store.database.transaction() as transaction:
             play_tables.change_settings(transaction, grant=7, invitation_only=False)
         yield store.database

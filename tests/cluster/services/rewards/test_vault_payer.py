@@ -14,7 +14,8 @@ from typing import Any, Final
 import pytest
 
 from quorumbook.client.history.database import Database, open_database
-from quorumbook.cluster.runtime.catalogue import reward_tables, reward_terms
+from quorumbook.cluster.runtime.catalogue import reward_terms
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day, total_due
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
@@ -46,7 +47,7 @@ class Rewards:
     def __init__(self, chain: Development, address: str | Path) -> None:
         self.chain, self.address, self._days = chain, str(address), count(FIRST_DAY, DAY)
         self.database = open_database(address)
-        self.database.migrate(reward_tables.SCHEMA, reward_tables.MIGRATIONS)
+        migrate(self.database)
         vault, entries = chain.deployed.address, chain.vault.functions.progress().call()[3]
         with self.database.transaction() as transaction:
             reward_terms.begin(transaction, FIRST_DAY, bytes.fromhex(vault[2:]), entries)

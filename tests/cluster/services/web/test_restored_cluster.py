@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.location import history_address
 from quorumbook.cluster.cli.app import app
-from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA
+from quorumbook.cluster.runtime.catalogue.migrations import FIRST, MIGRATIONS
 from quorumbook.cluster.runtime.local.side_processes import running
 from tests.support.terminal import Terminal, running_cluster
 from tests.support.waiting import wait_until
@@ -154,7 +154,7 @@ def test_rows_of_release_12dd9f1_are_adopted_only_by_their_own_account_or_market
     """
     data, file = restored.terminal.data, tmp_path / "released.db"
     with closing(open_database(file)) as old, closing(open_database(history_address(data))) as new:
-        old.migrate(SCHEMA, MIGRATIONS[:2])
+        old.migrate(FIRST, MIGRATIONS[FIRST][:2])
         with new.transaction(read_only=True) as source, old.transaction() as target:
             for table, columns in RELEASED_COLUMNS.items():
                 rows = source.rows(f"SELECT {columns} FROM {table}")  # noqa: S608

@@ -11,7 +11,8 @@ from tempfile import TemporaryDirectory
 from typing import Final
 
 from quorumbook.client.history.database import Row, Transaction, WaitLimits, open_database
-from quorumbook.cluster.runtime.catalogue.store import MIGRATIONS, SCHEMA, now_ms
+from quorumbook.cluster.runtime.catalogue.migrations import FIRST, migrate
+from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.users.login.tables import (
     LOGIN_SECONDS,
     LOGINS,
@@ -48,7 +49,7 @@ class LocalCopy:
             self._temporary = TemporaryDirectory(prefix="quorumbook-web-")
             folder = Path(self._temporary.name)
         self._database = open_database(folder / FILE, limits=_LIMITS)
-        self._database.migrate(SCHEMA, MIGRATIONS)
+        migrate(self._database, until=FIRST)
         self._database.migrate("copy", [_create])
         # Under another name, so that older processes on this machine still open the file.
         self._database.migrate("copy_indexes", [_index_ends])

@@ -9,7 +9,7 @@ import msgspec
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
-    SCHEMA,
+    LOCK,
     Request,
     requests_about,
     requests_by,
@@ -62,7 +62,7 @@ def require_gift_allowed(transaction: Transaction, by: bytes, account: int, amou
 
 def require_invitation_allowed(transaction: Transaction, by: bytes) -> None:
     """Raise Problem if a moderator has made too many invitations. Each is worth a grant."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     made = requests_by(transaction, by, "invite", _period_start_ns())
     if len(made) >= INVITATIONS and not is_founder(transaction, by):
         message = f"a moderator may make {INVITATIONS} invitations in {DAYS} days: ask the founder"

@@ -5,7 +5,7 @@ from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue import moderation_tables, play_tables
-from quorumbook.cluster.runtime.catalogue.member_tables import SCHEMA, set_state, state_of
+from quorumbook.cluster.runtime.catalogue.member_tables import LOCK, set_state, state_of
 from quorumbook.cluster.runtime.catalogue.moderation_tables import (
     FOUNDER,
     Request,
@@ -57,7 +57,7 @@ def change_member(
 
     `unsettled` are the markets whose results a dismissal can still stop.
     """
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     arguments = {"address": member.address.hex(), "amount": amount}
     if amount:
         arguments["summary"] = f"gave {money_text(amount)} to account {member.account}"
@@ -98,7 +98,7 @@ def take_gift_back(
     transaction: Transaction, by: bytes, gift_id: str, request_id: str = ""
 ) -> Request:
     """Ask the granter to take back what is left of a gift, once for each id. Raises Problem."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     if earlier := moderation_tables.find_request(transaction, request_id):
         if earlier.arguments.get("gift") != gift_id:
             raise Problem(422, "idempotency_key_reused", "this key was used for another request")
@@ -120,7 +120,7 @@ def take_gift_back(
 
 def add_recovery_link(transaction: Transaction, by: bytes, member: Target) -> tuple[str, int]:
     """Return the path and the end of a link that replaces a member's devices. Raises Problem."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     require_rights(transaction, by)
     _require_member(transaction, member)
     if by not in {FOUNDER, member.address} and role_of(transaction, member.address) == "founder":
@@ -134,7 +134,7 @@ def start_season(
     transaction: Transaction, by: bytes, name: str, *, top_up: bool, request_id: str = ""
 ) -> Request:
     """Begin a season, and perhaps ask for a top-up. Raises ValueError, Problem."""
-    transaction.lock(play_tables.SCHEMA)
+    transaction.lock(play_tables.LOCK)
     action = "top_up" if top_up else "begin_season"
     return _earlier(transaction, request_id, action, {"name": name}) or (
         moderation_tables.add_request(

@@ -27,7 +27,7 @@ def invitation_label(account: int) -> str:
 
 def require_rights(transaction: Transaction, who: bytes) -> None:
     """Raise Problem if a moderator was dismissed while their request was on its way."""
-    transaction.lock(tables.SCHEMA)
+    transaction.lock(tables.LOCK)
     if who != tables.FOUNDER and tables.role_of(transaction, who) == "member":
         raise Problem(403, "moderator_required", "only a moderator's login may do this")
 
@@ -44,7 +44,7 @@ def end_unfinished_work(
 
     The nodes say which markets are `unsettled`. No saved time can, because outages extend windows.
     """
-    transaction.lock(tables.SCHEMA)
+    transaction.lock(tables.LOCK)
     if tables.role_of(transaction, address) == "member":
         return
     statement = "UPDATE web_play_invitations SET expires_at = 1 WHERE label LIKE ?"

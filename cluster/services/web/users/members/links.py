@@ -12,7 +12,7 @@ from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.cluster.runtime.catalogue import play_tables
-from quorumbook.cluster.runtime.catalogue.member_tables import SCHEMA, state_of
+from quorumbook.cluster.runtime.catalogue.member_tables import LOCK, state_of
 from quorumbook.cluster.runtime.catalogue.moderation_tables import add_request, role_of, set_role
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.transport.http.problems import Problem
@@ -39,7 +39,7 @@ class Link(NamedTuple):
 def add_link(transaction: Transaction, kind: LinkKind, address: bytes = b"") -> tuple[str, int]:
     """Return the path of a new link, and its end. It replaces the member's last one of its kind."""
     token, expires_at = secrets.token_hex(16), now_ms() + LASTS_MS[kind]
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     statement = "DELETE FROM web_member_links WHERE address = ? AND kind = ?"
     transaction.execute(statement, (address, kind))
     transaction.execute(
@@ -52,7 +52,7 @@ def add_link(transaction: Transaction, kind: LinkKind, address: bytes = b"") -> 
 
 def add_device_link(transaction: Transaction, address: bytes, login: str) -> tuple[str, int]:
     """Do the same for a member's own login. Raises Problem."""
-    transaction.lock(SCHEMA)  # A recovery may have ended this login a moment ago.
+    transaction.lock(LOCK)  # A recovery may have ended this login a moment ago.
     if all(one.ended_at for one in LOGINS.find(transaction, [login])):
         raise Problem(401, "login_required", "this login has ended")
     query = "SELECT COUNT(*) FROM web_member_wallets WHERE address = ? AND has_ended = 0"
@@ -80,7 +80,7 @@ def find_link(transaction: Transaction, token: str, wallet: bytes = b"") -> Link
 
 def use_link(transaction: Transaction, token: str, wallet: bytes, *, has_account: bool) -> None:
     """Give a wallet what a link offers. It may repeat that, with no effect. Raises Problem."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     link = find_link(transaction, token, wallet)
     if link.used_by:
         return
@@ -107,13 +107,13 @@ def address_of(transaction: Transaction, wallet: bytes) -> bytes:
 
 def confirm_wallet(transaction: Transaction, wallet: bytes) -> None:
     """Check again after a login is saved: a recovery at the same time could miss that login."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     address_of(transaction, wallet)
 
 
 def end_access(transaction: Transaction, address: bytes, *, but_link: str = "") -> None:
     """End a member's wallets, links, logins and API keys, also the keys of its agents."""
-    transaction.lock(SCHEMA)
+    transaction.lock(LOCK)
     end_founders_links(transaction, address)
     _set_wallet(transaction, address, address, has_ended=True)
     transaction.execute(
@@ -140,7 +140,7 @@ def end_founders_links(transaction: Transaction, address: bytes) -> None:
 def _make_founder(transaction: Transaction, address: bytes) -> None:
     if state_of(transaction, address) != "active":
         raise Problem(403, "account_stopped", "a banned member cannot become the founder")
-    transaction.lock(play_tables.SCHEMA)
+    transaction.lock(play_tables.LOCK)
     if not play_tables.ask_again(transaction, address):
         play_tables.add_user(transaction, address, "")
     set_role(transaction, address, "founder")

@@ -13,9 +13,8 @@ from quorumbook.client.history.postgresql import COPIED_LEAST
 from quorumbook.cluster.operations.launch.databases import existing
 from quorumbook.cluster.operations.launch.waiting import FixedTextError
 from quorumbook.cluster.operations.machines.database_roles import new_passwords
-from quorumbook.cluster.runtime.catalogue import key_uses
+from quorumbook.cluster.runtime.catalogue import play_tables
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.services.history import expiry
 from quorumbook.cluster.services.history.binding import prepare
 from quorumbook.cluster.services.history.partitions import Month, Partitions
 from quorumbook.cluster.services.web.exchange.leader_names import write_name
@@ -87,7 +86,7 @@ def test_recorder_waits_for_the_owners_migration_and_then_nothing_is_written(
 ) -> None:
     owner = set_up(server)
     query(owner, "DROP TABLE history_expiry")
-    query(owner, f"DELETE FROM schema_versions WHERE name = '{expiry.SCHEMA}'")  # noqa: S608
+    query(owner, "DELETE FROM schema_versions WHERE name = 'history_expiry'")
     with closing(open_database(server.address("exchange", "quorumbook_recorder"))) as recorder:
         with pytest.raises(DatabaseUnavailableError, match="machine sync"):
             prepare(recorder)
@@ -175,7 +174,7 @@ def test_upgraded_web_process_starts_and_waits_for_the_owners_migration(
     with closing(Store(open_database(address))) as store:
         open_permissions(store, settings).close()
         query(owner, "DROP TABLE web_key_uses")
-        query(owner, f"DELETE FROM schema_versions WHERE name = '{key_uses.SCHEMA}'")  # noqa: S608
+        query(owner, "DELETE FROM schema_versions WHERE name = 'web_key_uses'")
         with closing(open_permissions(store, settings)) as permissions:
             assert "machine sync" in store.failure
             existing.bring_up_to_date(owner)
@@ -193,3 +192,13 @@ def test_server_gets_no_password_to_log(server: PostgresqlServer) -> None:
     log = (server.folder / "log").read_text()
     assert "ALTER ROLE quorumbook_recorder" in log
     assert not any(one in log for one in passwords.values())
+
+
+def test_owner_creates_the_tables_of_play_money(server: PostgresqlServer) -> None:
+    """The web's role may create no table there."""
+    set_up(server)
+    address = server.address("exchange", "quorumbook_web")
+
+    with closing(open_database(address)) as database, database.transaction() as transaction:
+        play_tables.change_settings(transaction, grant=5)
+        assert play_tables.read_settings(transaction).grant == 5

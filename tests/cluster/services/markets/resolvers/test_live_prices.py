@@ -9,6 +9,7 @@ import pytest
 from aiohttp import web
 
 from quorumbook.cluster.runtime.catalogue import live_prices
+from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.services.markets.model import MarketsFileError
 from quorumbook.cluster.services.markets.resolvers.live_prices import show_live_prices
 from quorumbook.cluster.services.markets.resolvers.sources import check_readable
@@ -34,7 +35,7 @@ async def showing(
     file = file_of(text.replace("URL", world.url))
     database = world.catalogue.prepare()
     if has_web:
-        database.migrate(live_prices.SCHEMA, live_prices.MIGRATIONS)
+        migrate(database)
     world.scheduler(file)
     tasks = [
         asyncio.create_task(show_live_prices(file, database.name, one.status.cases.values()))
