@@ -141,7 +141,7 @@ class _Community:
         markets.await_quotes(cluster, member=loser)
         buy(loser, "yes", "0.9", markets.QUOTED)
         _ask(_become_founder(cluster), "Will it rain on Thursday?")
-        markets.await_quotes(cluster, _FIRST_QUESTION)
+        markets.await_quotes(cluster, _FIRST_QUESTION, loser)
         self._shown = cluster.ask("play", "show")
 
     def use_login(self) -> Iterator[str]:
