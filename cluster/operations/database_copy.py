@@ -14,8 +14,7 @@ from quorumbook.client.history.database import (
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.schema import PARTITIONED
 from quorumbook.client.history.sqlite import SqliteDatabase
-from quorumbook.cluster.runtime.catalogue import name_changes, play_tables
-from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.cluster.runtime.catalogue import migrations, name_changes
 from quorumbook.cluster.services.backups.web_tables import PICTURES
 from quorumbook.cluster.services.history import binding
 from quorumbook.cluster.services.history.partitions import Partitions
@@ -63,9 +62,7 @@ def _open(file: Path) -> Database:
 
 
 def _create_tables(database: Database) -> None:
-    with closing(Store(database)) as store:
-        store.migrate()
-    database.migrate(play_tables.SCHEMA, play_tables.MIGRATIONS)
+    migrations.migrate(database)
     with database.transaction() as transaction:
         name_changes.create_table(transaction)
     binding.create_tables(database)
