@@ -36,7 +36,7 @@ from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.runtime.output.console import print_lines
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.operations.launch.choosing import Procedures
+    from quorumbook.cluster.operations.launch.comparing import Procedures
     from quorumbook.cluster.operations.launch.leading import Request
 
 _FILE: Final = "exchange.toml"
@@ -208,7 +208,7 @@ class _Applying:
         self._in_use = operator.data / _FILE
 
     def _chosen(self) -> tuple[Procedures, Request]:
-        from quorumbook.cluster.operations.launch.choosing import Procedures, procedures_for
+        from quorumbook.cluster.operations.launch.comparing import Procedures, procedures_for
 
         request, chosen = (
             self._request,

@@ -15,7 +15,6 @@ from quorumbook.cluster.operations.deploy.maker import fund_maker
 from quorumbook.cluster.operations.launch import operator_folder, review, signed_settings, undoing
 from quorumbook.cluster.operations.launch.changes.wishes import MISSED
 from quorumbook.cluster.operations.launch.checking import offers_legs
-from quorumbook.cluster.operations.launch.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.proposing import bucket_access
 from quorumbook.cluster.operations.launch.quoting import quoted, short_errors
@@ -38,6 +37,7 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     parse_exchange,
     with_settings,
 )
+from quorumbook.cluster.operations.reconcile.limit_votes import cast_votes, votes_for_change
 from quorumbook.cluster.operations.releases.installed import own_release
 from quorumbook.cluster.operations.releases.quorum import refresh_quorum
 from quorumbook.cluster.runtime.local.folder_lock import locked

@@ -9,12 +9,12 @@ from typing import Final
 from quorumbook.client import Client, RejectedError
 from quorumbook.client.record_types.key_records import KeyRecord
 from quorumbook.cluster.operations.launch.key_lists import OLD_KEYS
-from quorumbook.cluster.operations.launch.limit_votes import late_limit_vote
 from quorumbook.cluster.operations.launch.messages import Agreement
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.settings import limits_of
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.machines.roles import read_roles
+from quorumbook.cluster.operations.reconcile.limit_votes import late_limit_vote
 from quorumbook.cluster.operations.releases.quorum import LEAST
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status

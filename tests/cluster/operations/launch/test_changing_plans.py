@@ -11,7 +11,7 @@ from quorumbook.cluster.operations.launch import messages
 from quorumbook.cluster.operations.launch.changes import rotating
 from quorumbook.cluster.operations.launch.changes.checks import check_new_keys
 from quorumbook.cluster.operations.launch.changes.members import check_members
-from quorumbook.cluster.operations.launch.choosing import procedures_for
+from quorumbook.cluster.operations.launch.comparing import procedures_for
 from quorumbook.cluster.operations.launch.joining import Options, join
 from quorumbook.cluster.operations.launch.leading import Request
 from quorumbook.cluster.operations.launch.messages import MachineKeys
