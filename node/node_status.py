@@ -165,6 +165,7 @@ class NodeStatus:
             self._setup(),
             self._restrictions(),
             int(state.life_pages.window_clock.behind_ns) / 1e9,
+            int(state.registers.late_limit.amount),
         )
 
     def _restrictions(self) -> tuple[str, ...]:

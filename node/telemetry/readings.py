@@ -76,6 +76,8 @@ class VenueReading:
     restrictions: tuple[str, ...] = ()
     """Those of `RESTRICTIONS` that hold for the whole exchange."""
     results_delayed_seconds: float = 0.0
+    late_limit: int = 0
+    """In micro-USDC. `quorumbook apply` compares it with the public file."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -31,6 +31,7 @@ PAGE = (ROOT / "docs/start/play-launch.md").read_text().replace("play.example", 
 MARKETS, FILE, HOSTS = re.findall(r"(?s)```(?:csv|toml)\n(.*?)```", PAGE)
 LAUNCH, INVITE, RUN, APPLY, UPGRADE = blocks_of("../start/play-launch.md")
 RESTORE = blocks_of("../on-call/restore.md")[4]
+DOCTOR = "quorumbook doctor --json --data ~/exchange || true"
 CERTIFICATE = " --certificate trade.pem"
 """Without it, the proxy would ask Let's Encrypt."""
 ORDER = {"market": 2, "side": "buy", "outcome": "yes", "price": "0.7", "shares": "10"}
@@ -147,6 +148,26 @@ def test_one_server_is_changed_upgraded_and_restored(team: Team) -> None:
     account = json.loads(team.type(SERVER, "quorumbook account list --json --data ~/exchange"))
     assert cash != "1000"
     assert len(account) >= 3
+
+
+def test_drifted_limit_and_failed_step_are_repaired(team: Team) -> None:
+    stranger, home = launch_one_server(team), team.home(SERVER)
+    apply = APPLY.strip().replace("exchange.toml", "exchange.toml --yes")
+    team.type(SERVER, "quorumbook config limit challenge_seconds 0 --data ~/exchange")
+    assert "challenge_seconds is 0 in the log" in team.type(SERVER, DOCTOR)
+    team.type(SERVER, apply)
+    assert "challenge_seconds is 0" not in team.type(SERVER, DOCTOR)
+
+    # The servers take the new markets file, but the log has no room for its market.
+    (home / "markets.csv").write_text(f"{MARKETS}Rain?,Rain?,,in 9d,50%,100,Weather,1\n")
+    team.type(SERVER, "quorumbook config limit events 1 --data ~/exchange")
+    team.type(SERVER, f"! {apply}")
+    plan = team.type(SERVER, f"{apply} --plan")
+    assert "A change is unfinished: markets" in plan
+    assert "events is 1 in the log" in plan
+    team.type(SERVER, f"{apply} --undo events")
+    wait_until(lambda: bool(stranger("GET", "/v1/markets/4/book").json.get("asks")), WAIT_SECONDS)
+    assert "unfinished" not in team.type(SERVER, f"{apply} --plan")
 
 
 def test_three_servers_are_launched_and_a_node_is_replaced(team: Team, tmp_path: Path) -> None:

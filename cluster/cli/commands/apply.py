@@ -1,10 +1,7 @@
 """`quorumbook apply`: makes a running exchange what a file describes."""
 
 import dataclasses
-import time
-from collections.abc import Iterable
-from contextlib import suppress
-from functools import partial
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -26,28 +23,34 @@ from quorumbook.cluster.cli.commands.options.leading import (
     lead_here,
     unfinished_error,
 )
-from quorumbook.cluster.cli.commands.options.questions import require_yes
+from quorumbook.cluster.cli.commands.options.questions import asks_yes, require_yes
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.operations.deploy.autostart import resume_autostart
 from quorumbook.cluster.operations.launch.people import Operator
-from quorumbook.cluster.runtime.local.deployment import open_deployment
-from quorumbook.cluster.runtime.local.folder_lock import locked
+from quorumbook.cluster.operations.reconcile.steps import (
+    NO_CHANGE,
+    ImportMarkets,
+    Person,
+    Report,
+    SetLimit,
+    Step,
+    Undo,
+    lines_of,
+)
 from quorumbook.cluster.runtime.output.console import print_lines
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 
 if TYPE_CHECKING:
-    from quorumbook.cluster.operations.launch.comparing import Procedures
     from quorumbook.cluster.operations.launch.leading import Request
+    from quorumbook.cluster.operations.launch.reconciling import Order
 
 _FILE: Final = "exchange.toml"
-_WAIT_SECONDS: Final = 360
-"""Enough for two runs of a machine's timer, and a web process's turn."""
 _WRITE_SAFES: Final = (
     "Now run `quorumbook safe write`, so that no restore can undo these settings. Each other "
     "operator first fetches them with `quorumbook apply`, and then does the same. So does "
     "root on each web server."
 )
-_OF_A_MACHINE: Final = {"file", "plan", "yes", "data", "as_json"}
+_OF_A_MACHINE: Final = {"file", "plan", "yes", "undo", "data", "as_json"}
 
 
 @click.command("apply", short_help="change a running exchange to what a file describes")
@@ -56,6 +59,12 @@ _OF_A_MACHINE: Final = {"file", "plan", "yes", "data", "as_json"}
 )
 @click.option("--plan", is_flag=True, help="Only show what would change.")
 @click.option("--yes", "-y", is_flag=True, help="Apply FILE without being asked.")
+@click.option(
+    "--undo",
+    metavar="NAME",
+    multiple=True,
+    help="Reset this limit or setting, which was changed by hand. Commas may separate several.",
+)
 @click.option("--no-wait", is_flag=True, help="Do not wait until all servers have new settings.")
 @click.option("--cancel", is_flag=True, help="Propose to end all earlier, half-signed proposals.")
 @click.option(
@@ -92,6 +101,7 @@ def command(  # noqa: PLR0913 - one for each option
     *,
     plan: bool,
     yes: bool,
+    undo: tuple[str, ...],
     no_wait: bool,
     cancel: bool,
     replace: str,
@@ -106,6 +116,9 @@ def command(  # noqa: PLR0913 - one for each option
 ) -> Result:
     """Show how FILE differs from the exchange that runs, and make that change.
 
+    It reads the log, the programs and their settings, so it also finds what was changed by hand.
+    It loosens such a limit only if you agree to that one, and lifts no pause and no revocation.
+
     After `launch`, other operators sign new settings by running it without FILE, and each server
     fetches them. For other markets, programs, servers or people, it writes invitations, and waits
     for `approve` and `join`. It needs the bucket's key in the AWS_ variables.
@@ -119,8 +132,10 @@ def command(  # noqa: PLR0913 - one for each option
         raise click.ClickException(
             f"{file} records what is in use. Undo your changes there, and edit a copy"
         )
+    person = _person(yes=yes, undo=frozenset(_listed(undo)))
     if not (data / "agreement.json").exists():
-        return _on_this_machine(file, data, plan=plan, yes=yes)
+        return _on_this_machine(file, data, person, plan=plan)
+    from quorumbook.cluster.operations.launch import reconciling
     from quorumbook.cluster.operations.launch.leading import Request
     from quorumbook.cluster.operations.public_file.placement import checked_host
 
@@ -139,172 +154,102 @@ def command(  # noqa: PLR0913 - one for each option
         raise click.UsageError("--plan changes nothing, so it takes no --done")
     operator = operator_here(data, None, fingerprint, allows_older=allow_older_settings)
     operator = dataclasses.replace(operator, confirm=operator.confirm if yes else require_yes)
-    applying = _Applying(file, operator, request, certificate, waits=not no_wait)
+    order = reconciling.Order(file, request, _listed(done), cancel, waits=not no_wait)
     with backup_failures_explained(), mistakes_listed():
-        if file or is_led or done:
-            return applying.plan() if plan else applying.run(_listed(done))
-        return applying.sign(cancels=cancel)
+        if plan:
+            lines = lines_of(reconciling.plan(order, operator))
+            return Result({"plan": lines}, *lines or [NO_CHANGE])
+        return _launched(order, operator, person, certificate)
 
 
 def _listed(values: Iterable[str]) -> list[str]:
     return [word for value in values for word in value.lower().replace(",", " ").split()]
 
 
-def _on_this_machine(file: Path | None, data: Path, *, plan: bool, yes: bool) -> Result:
+def _person(*, yes: bool, undo: frozenset[str]) -> Person:
+    def consents(step: SetLimit) -> bool:
+        if step.name in undo or yes:
+            return step.name in undo or not step.needs_consent
+        return asks_yes(f"Give {step.name} the value of the file?")
+
+    confirm = (lambda _: None) if yes else require_yes
+    return Person(lambda line: print_lines(line, err=True), confirm, consents, undo)
+
+
+def _on_this_machine(file: Path | None, data: Path, person: Person, *, plan: bool) -> Result:
     """Change an exchange that `up` has made."""
-    from quorumbook.cluster.operations.deploy.beside import Beside, changed_values
+    from quorumbook.cluster.operations.deploy import reconciling
     from quorumbook.cluster.operations.deploy.description import Description, plan_in
-    from quorumbook.cluster.operations.deploy.saved_file import read_saved
-    from quorumbook.cluster.operations.deploy.starting import start_exchange
     from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
-    from quorumbook.cluster.runtime.output.failure import DeploymentError
 
     given = {name for name, value in click.get_current_context().params.items() if value}
     if file is None or given - _OF_A_MACHINE:
         raise click.UsageError(
             f"{data} is no operator's folder from `launch` or `approve`. An exchange from `up` "
-            "takes FILE, --plan and --yes"
+            "takes FILE, --plan, --yes and --undo"
         )
     with mistakes_listed():
         refuse_joined_server(data)
-        deployment = open_deployment(data)
         description = Description(plan_in(read_exchange(file, is_local=True)), file=file)
-        beside = Beside.of(description, data)
-        lines = beside.differences(data) + beside.preview(deployment)
-        lines = lines or ["The file changes nothing."]
         if plan:
+            lines = lines_of(reconciling.plan(data, description)) or [NO_CHANGE]
             return Result({"plan": lines}, *lines)
-        print_lines(*lines, err=True)
-        if not yes:
-            require_yes("Apply this file?")
+        planned, lines, left = reconciling.apply(data, description, person)
+        _require_done(left)
+    reports = lines_of(left)
+    state = f"the exchange runs as {file} says{', apart from this:' if reports else ''}"
+    return Result(
+        {"plan": lines_of(planned) or [NO_CHANGE], "left": reports}, *lines, state, *reports
+    )
+
+
+def _launched(order: Order, operator: Operator, person: Person, certificate: Path | None) -> Result:
+    """Change an exchange that `launch` has made."""
+    from quorumbook.cluster.operations.launch import operator_folder, reconciling
+    from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
+
+    def lead(file: Path, request: Request) -> None:
         try:
-            started = start_exchange(data, description)
-        except DeploymentError as error:
-            if applied := changed_values(beside.before, read_saved(data)):
-                raise DeploymentError(
-                    f"{error}. This part is applied: {'; '.join(applied)}"
-                ) from error
-            raise
-        resume_autostart(data)
-    if started.failures:
-        raise click.ClickException(f"{'; '.join(started.failures)}; the nodes run without it")
-    return Result({"plan": lines}, *started.lines, f"the exchange runs as {file} says")
-
-
-class _Applying:
-    """Takes a launched exchange through the procedures that a file needs."""
-
-    def __init__(
-        self,
-        file: Path | None,
-        operator: Operator,
-        request: Request,
-        certificate: Path | None,
-        *,
-        waits: bool,
-    ) -> None:
-        self._file, self._operator, self._request = file, operator, request
-        self._certificate, self._waits = certificate, waits
-        self._in_use = operator.data / _FILE
-
-    def _chosen(self) -> tuple[Procedures, Request]:
-        from quorumbook.cluster.operations.launch.comparing import Procedures, procedures_for
-
-        request, chosen = (
-            self._request,
-            Procedures([], servers=False, servers_first=False, invites=False),
-        )
-        if self._file:
-            chosen = procedures_for(self._file, self._operator.data)
-        if chosen.repeats:
-            self._operator.person.warn(
-                "this is the file of an unfinished change, so its settings are not proposed again, "
-                "although they differ from the signed ones. Finish that change first"
-            )
-        if request.is_for_running_exchange:  # The signed settings stay, and no import delays it.
-            chosen = chosen._replace(settings=[], invites=False, markets=None)
-        return chosen, request._replace(changes=request.changes or chosen.servers)
-
-    def plan(self) -> Result:
-        """Show what `run` would do, and change nothing."""
-        from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
-        from quorumbook.cluster.operations.launch.leading import plan_of
-
-        chosen, request = self._chosen()
-        lines = ["A quorum signs these settings:", *chosen.settings] * bool(chosen.settings)
-        with suppress(NoChangeError):
-            if request.is_for_running_exchange:
-                lines += plan_of(self._file or self._in_use, self._operator, request)
-        if not chosen.settings:  # New markets may need the new limits.
-            lines += self._preview(chosen)
-        return Result({"plan": lines}, *lines or ["The file changes nothing."])
-
-    def _preview(self, chosen: Procedures) -> list[str]:
-        from quorumbook.cluster.operations.launch.agreed_markets import preview_markets
-        from quorumbook.cluster.operations.launch.operator_folder import own_files
-
-        if chosen.markets is None:
-            return []
-        with locked(data := self._operator.data):
-            return preview_markets(data, chosen.markets, own_files(data).agreement.proposal)
-
-    def run(self, done: list[str]) -> Result:
-        """Take each procedure, and then go on with what changes have left."""
-        from quorumbook.cluster.operations.launch.changes import unfinished
-
-        data, (chosen, request) = self._operator.data, self._chosen()
-        with locked(data):
-            unfinished.mark_done(data, done)
-        leads = request.is_for_running_exchange
-        has_rest = bool(unfinished.read_unfinished(data).names)
-        signed = None
-        if (chosen.settings and not chosen.servers_first) or not (leads or done or chosen.repeats):
-            signed = self.sign(keeps_servers=leads)
-        if signed and not (leads or has_rest or chosen.invites):
-            return signed
-        return self._lead(request._replace(changes=True) if chosen.invites else request, chosen)
-
-    def _lead(self, request: Request, chosen: Procedures) -> Result:
-        from quorumbook.cluster.operations.launch import finishing, operator_folder
-        from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
-
-        operator = self._operator
-        for line in self._preview(chosen):
-            operator.person.tell(line)
-        try:
-            if request.is_for_running_exchange:
-                lead_here(self._file or self._in_use, operator, request, self._certificate)
+            lead_here(file, operator, request, certificate)
         except click.ClickException as error:
             if not isinstance(error.__cause__, NoChangeError):
                 raise
-            print_lines("No server changes.", err=True)
-        left = finishing.finish(operator, self._file)
-        if chosen.settings and chosen.servers_first:
-            self.sign()
-        if left and (request.changes or not request.replace):
-            raise unfinished_error(left, "the change")
-        return operators_result(operator_folder.own_files(operator.data).agreement, left)
+            person.tell("No server changes.")
 
-    def sign(self, *, cancels: bool = False, keeps_servers: bool = False) -> Result:
-        """Sign the file's settings, or else the waiting ones, and wait until servers have them."""
-        from quorumbook.cluster.operations.launch.applying import apply, machines_behind
-        from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
-
-        confirm = partial(self._operator.confirm, "Sign this change?")
-        version = apply(
-            self._file, self._operator, confirm, cancels=cancels, keeps_servers=keeps_servers
+    version, finish, tasks, waiting, left = reconciling.apply(order, operator, person, lead)
+    if tasks and (finish is None or finish.is_required):
+        raise unfinished_error(tasks, "the change")
+    open_steps = [step for step in left if isinstance(step, SetLimit | ImportMarkets)]
+    if open_steps and order.resets_drift:
+        if version:
+            person.tell(_WRITE_SAFES)
+        votes = (
+            f"your votes on {', '.join(waiting)} are counted. More of the operators must run "
+            "`quorumbook apply` within an hour."
         )
-        exchange, shown, end = read_exchange(self._in_use), "", time.monotonic() + _WAIT_SECONDS
-        # A lost server may be the very reason why the file has other servers.
-        waits = self._waits and not keeps_servers
-        while waits and (behind := "; ".join(machines_behind(exchange, version))):
-            if time.monotonic() > end:
-                raise click.ClickException(
-                    f"the settings are published, but {behind}. Run `quorumbook machine sync` there"
-                )
-            if behind != shown:
-                print_lines(f"waiting: {behind}", err=True)
-            shown = behind
-            time.sleep(2)
-        state = f"all machines {'use' if waits else 'will fetch'} the settings in {self._in_use}"
-        return Result({"version": str(version)}, state, *[_WRITE_SAFES] * bool(version))
+        state = votes if waiting else "all else is applied."
+        raise VotesMissingError(" ".join([state, *lines_of(open_steps)]))
+    reports = lines_of(left)
+    if finish or version is None:
+        print_lines(*reports, err=True)
+        return operators_result(operator_folder.own_files(operator.data).agreement, tasks)
+    verb = "use" if order.waits else "will fetch"
+    lines = [f"all machines {verb} the settings in {operator.data / _FILE}", *reports]
+    if version:
+        lines.append(_WRITE_SAFES)
+    return Result({"version": str(version), "left": reports}, *lines)
+
+
+def _require_done(left: Sequence[Step]) -> None:
+    """Raise an error if a plan still has steps that `apply` could take."""
+    steps = [step for step in left if not isinstance(step, Report)]
+    text = " ".join(lines_of(steps))
+    kept = [
+        step
+        for step in steps
+        if isinstance(step, Undo) or (isinstance(step, SetLimit) and step.needs_consent)
+    ]
+    if steps and steps == kept:
+        raise VotesMissingError(f"all else is applied. {text}")
+    if steps:
+        raise DeploymentError(f"the exchange still differs from the file: {text}")

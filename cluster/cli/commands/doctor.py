@@ -8,6 +8,7 @@ from pathlib import Path
 import click
 
 from quorumbook.cluster.cli.commands.doctor_chain import check_chain
+from quorumbook.cluster.cli.commands.doctor_drift import check_public_file
 from quorumbook.cluster.cli.commands.doctor_proxy import check_proxy
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.joined_server import findings_here, is_joined_server
@@ -46,7 +47,8 @@ def command(*, data: Path, as_json: bool) -> None:
     cluster in the folder, it checks the machine alone. Where a node is, it writes to the disk for
     up to 3 seconds. Code 1 if it finds an error, such as a halt, the kill switch, a stopped program
     or old trading rules. On a server that has run `join`, old alert rules, database roles and
-    server settings are errors too.
+    server settings are errors too. A difference between the exchange and its public file is a
+    warning.
 
     Example: quorumbook doctor --data /var/lib/quorumbook
     """
@@ -98,6 +100,7 @@ def _findings(root: Path) -> Iterator[Finding]:
         yield Finding("trading rules", "error", outdated, advice)
     if statuses and not is_joined_server(root):
         yield from _programs(root)
+        yield from check_public_file(deployment)
     if any(one.role == "leader" and one.ready for one in statuses):
         yield from _safety_of_money(deployment, statuses)
 

@@ -29,7 +29,7 @@ from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.deploy.programs import (
     MARKETS_FOLDERS,
 )
-from quorumbook.cluster.operations.deploy.saved_file import read_saved
+from quorumbook.cluster.operations.deploy.saved_file import changed_values, read_saved
 from quorumbook.cluster.operations.deploy.settlement import (
     NONE,
     SettlementOptions,
@@ -262,7 +262,8 @@ def command(  # noqa: PLR0913 - each option is an argument
 
 def _refuse_undoing(description: Description, data: Path) -> None:
     """Refuse a file that drops or alters a setting, such as the one from the first start."""
-    lines = Beside.of(description, data).differences(data)
+    beside = Beside.of(replace(description, mentions_unused_keys=False), data)
+    lines = changed_values(beside.before, beside.file)
     if lost := [line.removeprefix("- ") for line in lines if line.startswith("- ")]:
         raise click.ClickException(
             f"{description.file} would undo these settings of the exchange in {data}: "

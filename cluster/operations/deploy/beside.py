@@ -3,20 +3,19 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any, Self
 
 from msgspec import structs
 
-from quorumbook.client import Client
 from quorumbook.cluster.operations.deploy.backups import change_store
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.history import choose_database, require_database
 from quorumbook.cluster.operations.deploy.kinds import Kind
+from quorumbook.cluster.operations.deploy.limit_changes import follow_edits
 from quorumbook.cluster.operations.deploy.maker import require_possible_house
-from quorumbook.cluster.operations.deploy.markets import preview_import, run_markets
+from quorumbook.cluster.operations.deploy.markets import run_markets
 from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.play import prepare_play, terms_lines
 from quorumbook.cluster.operations.deploy.programs import (
@@ -32,41 +31,32 @@ from quorumbook.cluster.operations.deploy.saved_file import (
     new_file,
     read_saved,
     save,
-    saved_text,
     vault_terms,
     wants,
     with_program,
 )
 from quorumbook.cluster.operations.deploy.settlement import settlement_names
 from quorumbook.cluster.operations.deploy.starter import NotStartedError, await_programs
-from quorumbook.cluster.operations.deploy.web import remember_generated
+from quorumbook.cluster.operations.deploy.web import (
+    WEB_FILE,
+    planned_web_values,
+    remember_generated,
+)
 from quorumbook.cluster.operations.deploy.webhooks import secret_addresses
 from quorumbook.cluster.operations.public_file.exchange_file import FILE, ExchangeFile
 from quorumbook.cluster.operations.public_file.named_files import paths_in, read_named_files
-from quorumbook.cluster.runtime.local.deployment import Deployment, genesis_limits, holds_cluster
+from quorumbook.cluster.runtime.local.deployment import Deployment, holds_cluster
 from quorumbook.cluster.runtime.local.secret_files import replace
-from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.local.side_processes import found, lock_file, stop_side_processes
-from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.roles import agree, protect_cluster
+from quorumbook.cluster.runtime.venue.roles import protect_cluster
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
-from quorumbook.cluster.services.markets.programs import RECORD, is_remembered, remembered_file
+from quorumbook.cluster.services.markets.programs import RECORD, remembered_file
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
-from quorumbook.config.text_files import parse_toml
-from quorumbook.node.domain.limits import Limit
-
-
-def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
-    """Return a line for each value that a file has lost or gained."""
-    old, new = (
-        [f"{name} = {value}" for name, value in dotted(parse_toml(saved_text(file))).items()]
-        for file in (before, after)
-    )
-    lost = [f"- {line}" for line in old if line not in new]
-    return lost + [f"+ {line}" for line in new if line not in old]
+from quorumbook.cluster.services.web.settings.web_settings import settings_of
+from quorumbook.config import ConfigError
 
 
 @dataclass(slots=True)
@@ -109,33 +99,22 @@ class Beside:
             before = structs.replace(before, limits=file.limits)
         return cls(description, before, file, named_files, markets, description.play)
 
-    def differences(self, root: Path) -> list[str]:
-        """Return a line for each value and each named file that changes."""
-        changed = changed_values(self.before, self.file)
-        kept = read_named_files(root, self.before, {})
-        changed += [
-            f"{name} changes."
-            for name, content in self.named_files.items()
-            if content != kept.get(name)
-        ]
-        if self.markets and not is_remembered(root, self.markets.record):
-            changed.append(f"{self.markets.path} is imported.")
-        return changed
-
-    def preview(self, deployment: Deployment) -> list[str]:
-        """Return what the import of a changed markets file would do. Raises DeploymentError.
-
-        Only nodes that run can tell, and only if the markets do not depend on new limits.
-        """
-        root, markets = deployment.root, self.markets
-        if not markets or is_remembered(root, markets.record):
-            return []
-        has_leader = any(status and status.leader for status in poll_status(deployment).values())
-        can_tell = has_leader and self.file.limits == self.before.limits
-        return preview_import(root, markets) if can_tell else []
+    def check_settings(self, deployment: Deployment) -> None:
+        """Raise DeploymentError if the web processes could not start with a new file."""
+        # A vault that is yet to be made adds settings which others may need.
+        is_complete = bool(bound_vault(deployment.root)) or not self.file.has_vault
+        if self.description.file and is_complete and wants(self.file, WEB):
+            values = planned_web_values(deployment, self.before, self.file)
+            try:
+                settings_of(values, deployment.root / WEB_FILE)
+            except ConfigError as error:
+                raise DeploymentError(
+                    f"the site could not start with {self.description.file}: {error}"
+                ) from error
 
     def check(self, deployment: Deployment) -> None:
         """Raise DeploymentError for a database that is asked for and cannot be used."""
+        self.check_settings(deployment)
         is_first = wants(self.file, RECORDER) and not wants(self.before, RECORDER)
         if self.description.history or is_first:
             require_database(deployment, self.description.history or "")
@@ -152,7 +131,7 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             replace(root / CURRENCY_FILE, self.play.encode())
-        self._set_limits(root)
+        follow_edits(root, self.before, self.file)
         self._end_others(deployment)
         planned = processes_of_folder(self._save(deployment))
         for kind in dict.fromkeys(process.kind for process in planned):
@@ -160,15 +139,6 @@ class Beside:
             with self._noting(DeploymentError):
                 getattr(import_module(f"{__package__}.{module}"), name)(deployment)
                 self._started.append(kind.folder.format(n=1))
-
-    def _set_limits(self, root: Path) -> None:
-        """Set those that the file changes. Others may have been set with `config limit`."""
-        before, after = (
-            genesis_limits(file.profile, file.limits) for file in (self.before, self.file)
-        )
-        for limit, old, new in zip(Limit, before, after, strict=True):
-            if old != new:
-                agree(root, partial(_configure, limit=limit, value=new))
 
     def _end_others(self, deployment: Deployment) -> None:
         """Stop the programs that have no entry any more, and those that must read a new one."""
@@ -224,7 +194,3 @@ class Beside:
             yield
         except kind as error:
             self.failures.append(str(error))
-
-
-async def _configure(client: Client, limit: Limit, value: int) -> None:
-    await client.admin.configure(limit, value)

@@ -76,6 +76,8 @@ class Description:
     """It takes the place of the exchange's saved file."""
     is_restored: bool = False
     """Whether the log already has the kind and the limits that `file` names."""
+    mentions_unused_keys: bool = True
+    """Whether a note names the keys of `file` that only `launch` uses."""
 
     @property
     def nearest_kind(self) -> Kind:
@@ -94,7 +96,9 @@ class Description:
         file, files, asked = saved, dict[str, bytes](), self
         if self.file:
             before = None if is_new or self.is_restored else saved
-            file, files = _read_local(self.file, before, kept, is_restored=self.is_restored)
+            file, files, unused = _read_local(self.file, before, kept, is_restored=self.is_restored)
+            if unused and self.mentions_unused_keys:
+                print_lines(f"note: only `launch` uses {', '.join(unused)}", err=True)
             is_new_kind = (is_new or file.kind != saved.kind) and not self.is_restored
             asked = self._with_vault_of(file, is_new_kind=is_new_kind)
         whole = asked.completed(is_new=is_new)
@@ -256,8 +260,11 @@ def _mistakes_in_change(file: ExchangeFile, saved: ExchangeFile) -> Iterator[Mis
 
 def _read_local(
     path: Path, saved: ExchangeFile | None, kept: Mapping[str, bytes], *, is_restored: bool
-) -> tuple[ExchangeFile, dict[str, bytes]]:
-    """Return a file for this machine, and the files that it names. Raises DeploymentError."""
+) -> tuple[ExchangeFile, dict[str, bytes], list[str]]:
+    """Return a file for this machine, the files that it names, and the keys that it has lost.
+
+    Raises DeploymentError.
+    """
     file = read_exchange(path, is_local=True)
     files = read_named_files(path.parent, file, kept)
     if mistakes := [
@@ -282,9 +289,7 @@ def _read_local(
         for n in Hosts.__struct_fields__
         if getattr(hosts, n) and not getattr(local.hosts, n)
     ]
-    if unused:
-        print_lines(f"note: only `launch` uses {', '.join(unused)}", err=True)
-    return local, files
+    return local, files, unused
 
 
 def read_site(path: Path) -> tuple[dict[str, Any], dict[str, bytes]]:

@@ -1,6 +1,6 @@
 """The market maker of a cluster on this machine.
 
-DATA/maker/   wallet.key, which owns its account, and the process's log
+DATA/maker/   wallet.key, which owns its account, the house's last limit, and the process's log
 """
 
 import asyncio
@@ -46,6 +46,7 @@ from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
+_VOTED_PARLAYS: Final = "open-parlays"
 _FIRST_DEPOSIT: Final = 10_000_000
 """It opens the account of a maker that has no work yet."""
 
@@ -57,10 +58,14 @@ def start_maker(deployment: Deployment, file: MarketsFile | None) -> list[str]:
     """
     if file and cash_needed(file):
         return _start(deployment, file)
+    return _start(deployment, None) if has_work_from_staff(deployment.root) else []
+
+
+def has_work_from_staff(root: Path) -> bool:
+    """Return whether the log funds the maker, or lets staff do so. Raises DeploymentError."""
     # Whoever could give it work at the desk has created its wallet.
-    address = maker_address(deployment.root)
-    has_work = address and read(deployment.root, partial(_is_fundable, address=address))
-    return _start(deployment, None) if has_work else []
+    address = maker_address(root)
+    return address is not None and read(root, partial(_is_fundable, address=address))
 
 
 def ensure_maker(root: Path) -> list[str]:
@@ -107,8 +112,17 @@ def _start(deployment: Deployment, file: MarketsFile | None) -> list[str]:
 
 def _vote(root: Path, address: bytes, open_parlays: int) -> list[str]:
     """Give the maker its rate and its house. Other operators' missing votes stop no quotes."""
-    lines = []
-    for vote in read(root, lambda client: missing_votes(client, address, open_parlays)):
+    lines, record = [], root / MAKER.folder / _VOTED_PARLAYS
+    last = int(record.read_text()) if record.exists() else open_parlays
+    has_house = read(root, lambda client: client.queries.house()) is not None
+    # Operators may have stopped the house, or given it to another account. So only an edit of the
+    # files changes one that exists. That of a public file is made with its other limits.
+    is_edited = last != open_parlays and (not last or house_in(root) is None)
+    votes = read(root, lambda client: missing_votes(client, address, open_parlays))
+    if has_house and open_parlays and not is_edited:
+        votes = [vote for vote in votes if not isinstance(vote, HouseVote)]
+    voted = open_parlays
+    for vote in votes:
         try:
             agree(root, vote.send)
             if isinstance(vote, HouseVote):
@@ -117,6 +131,8 @@ def _vote(root: Path, address: bytes, open_parlays: int) -> list[str]:
             lines.append(
                 f"warning: the vote on {vote.name} is waiting: see `quorumbook votes list`"
             )
+            voted = last
+    replace(record, b"%d" % voted)
     return lines
 
 

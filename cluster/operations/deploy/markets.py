@@ -37,7 +37,7 @@ from quorumbook.cluster.runtime.output.console import currency_in, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import Progress
 from quorumbook.cluster.runtime.venue.clients import OPERATOR, read, trade
-from quorumbook.cluster.runtime.venue.roles import grant_role
+from quorumbook.cluster.runtime.venue.roles import grant_role, is_revoked
 from quorumbook.cluster.services.markets.accepted import (
     accepted_file,
     keep_copy,
@@ -82,7 +82,9 @@ def run_markets(
             return start_maker(deployment, None)
         return []
     try:
-        if file or not only_accepted:
+        # Without its key, nothing can be imported, but an accepted file can still run.
+        is_blocked = file and is_remembered(root, file.record) and is_revoked(root, CREATOR)
+        if (file or not only_accepted) and not is_blocked:
             lines = _accept(deployment, file or read_markets_file(path))
     except DeploymentError as error:
         note_refusal(root, path, str(error))

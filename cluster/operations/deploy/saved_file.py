@@ -8,6 +8,7 @@ import json
 import threading
 from collections.abc import Mapping
 from contextlib import suppress
+from hashlib import sha256
 from pathlib import Path
 from typing import Any, Final
 
@@ -46,19 +47,23 @@ from quorumbook.cluster.runtime.local.deployment import (
     open_deployment,
 )
 from quorumbook.cluster.runtime.local.secret_files import make_folder, replace
-from quorumbook.cluster.runtime.local.settings_files import merged, read_values
+from quorumbook.cluster.runtime.local.settings_files import dotted, merged, read_values
 from quorumbook.cluster.runtime.local.side_processes import found
-from quorumbook.cluster.runtime.output.console import CURRENCY_FILE
+from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.services.markets.programs import remembered_file
 from quorumbook.cluster.services.settlement.bound_vault import BoundVault, bound_vault
 from quorumbook.config import ConfigError
+from quorumbook.config.text_files import parse_toml
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.domain.limits import Limit
 
 UNFINISHED: Final = "unfinished-restore"
 """Only in a folder with this file may a restore replace keys and settings."""
 FILES: Final = "files"
+BLOCK_LIST: Final = "access.block_list"
+BLOCK_LIST_HASH: Final = f"{FILES}/applied-block-list.sha256"
+"""It tells a list that was applied from one that was edited in an emergency."""
 RELEASED_FILE: Final = "programs.json"
 """Releases up to 0.8.0 keep the programs there."""
 OPTIONAL: Final = tuple(kind for kind in PROGRAMS if kind.starter and kind.money != "play")
@@ -129,6 +134,16 @@ def saved_text(file: ExchangeFile) -> str:
     return _HEAD + tomlkit.dumps({"kind": file.kind} | merged({}, usual, document))
 
 
+def changed_values(before: ExchangeFile, after: ExchangeFile) -> list[str]:
+    """Return a line for each value that a file has lost or gained."""
+    old, new = (
+        [f"{name} = {value}" for name, value in dotted(parse_toml(saved_text(file))).items()]
+        for file in (before, after)
+    )
+    lost = [f"- {line}" for line in old if line not in new]
+    return lost + [f"+ {line}" for line in new if line not in old]
+
+
 def save(root: Path, file: ExchangeFile) -> None:
     """Write a cluster's file."""
     text, path = saved_text(file).encode(), root / FILE
@@ -142,10 +157,23 @@ def keep_named_files(root: Path, file: ExchangeFile, files: Mapping[str, bytes])
     for setting, content in files.items():
         copy = root / FILES / names_of_copies(file)[setting]
         if not copy.exists() or copy.read_bytes() != content:
+            if setting == BLOCK_LIST and has_edited_block_list(root, file):
+                print_lines(f"warning: {copy} stays as it was edited by hand", err=True)
+                continue
             make_folder(copy.parent)
             replace(copy, content)
             changed.append(setting)
-    return bool({*changed} - {"access.block_list"})  # It follows that list by itself.
+        if setting == BLOCK_LIST:
+            replace(root / BLOCK_LIST_HASH, sha256(content).hexdigest().encode())
+    return bool({*changed} - {BLOCK_LIST})  # It follows that list by itself.
+
+
+def has_edited_block_list(root: Path, file: ExchangeFile) -> bool:
+    """Return whether somebody has changed the copy that web processes follow."""
+    name, applied = names_of_copies(file).get(BLOCK_LIST), root / BLOCK_LIST_HASH
+    if not (name and (root / FILES / name).exists() and applied.exists()):
+        return False
+    return sha256((root / FILES / name).read_bytes()).hexdigest() != applied.read_text()
 
 
 def new_file(plan: Plan) -> ExchangeFile:

@@ -56,7 +56,7 @@ from quorumbook.config.chain_providers import opinions, provider_urls
 from quorumbook.contracts.artefacts import DEFAULT_VERSION
 from quorumbook.node.domain import since
 from quorumbook.node.domain.codes import Code
-from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.limits import LIMIT_RANGES, Limit
 from quorumbook.node.domain.terms import Role
 
 NONE: Final = "none"
@@ -154,6 +154,12 @@ def settlement_names(deployment: Deployment) -> list[str]:
         return []
     settlers = [SETTLER.folder.format(n=number) for number in settler_numbers(deployment)]
     return [CHAIN.folder, *settlers] if vault.usdc else settlers
+
+
+def default_limits_of(root: Path) -> dict[str, int]:
+    """Return the limits that a cluster has because of its vault, unless its file names them."""
+    vault = bound_vault(root)
+    return {"batch_seconds": BATCH_SECONDS} if vault and vault.usdc else {}
 
 
 def settlement_folders(root: Path) -> set[Path]:
@@ -367,7 +373,8 @@ async def _bind(client: Client, vault: BoundVault, keys: list[SigningKey]) -> No
     if await client.vault.state(linearizable=True) is None:
         address, fee_owner = (bytes.fromhex(one[2:]) for one in (vault.vault, vault.fee_owner))
         await client.vault.bind(vault.chain_id, address, fee_owner, vault.version, vault.revision)
-        if vault.usdc:
+        found = (await client.queries.status(linearizable=True)).limits[Limit.BATCH_SECONDS]
+        if vault.usdc and found == LIMIT_RANGES[Limit.BATCH_SECONDS].default:  # A file may name it.
             await client.admin.configure(Limit.BATCH_SECONDS, BATCH_SECONDS)
     for key in keys:
         await _grant(client, Role.REPLICA, key)

@@ -86,6 +86,16 @@ def start_exchange(data: Path, description: Description, without: Collection[int
         raise DeploymentError(f"{error.strerror}: {error.filename or data}") from error
 
 
+def start_only_nodes(data: Path) -> None:
+    """Start the stopped nodes, so that their log can be read. Raises DeploymentError."""
+    with locked(data):
+        deployment = open_deployment(data)
+        numbers, spare = _startable(deployment)
+        if reason := why_python_leaks():
+            raise DeploymentError(reason)
+        await_leader(deployment, needed=start_nodes(deployment, numbers, spare))
+
+
 def _create(data: Path, beside: Beside) -> Started:
     deployment = create_deployment(data, beside.description.plan)
     try:

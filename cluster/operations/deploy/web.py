@@ -42,6 +42,7 @@ from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.cluster.services.web.settings.processes import FILE
 from quorumbook.cluster.services.web.settings.settings_file import (
+    updated_web_values,
     write_node_addresses,
     write_web_file,
 )
@@ -50,6 +51,7 @@ from quorumbook.cluster.services.web.users.installation import find_settings
 from quorumbook.node.domain.terms import Role
 
 _FOLDER: Final = "web-1"
+WEB_FILE: Final = f"{_FOLDER}/{FILE}"
 _GENERATED: Final = f"{_FOLDER}/generated.json"
 _DEFAULTS: Final = ("proxies", "claimed_from", "relayer")
 """A value that was set by hand stays, even if it was set before one was generated."""
@@ -105,17 +107,33 @@ def broker_public_key(root: Path) -> bytes:
 def prepare_web(deployment: Deployment) -> SideProcess:
     """Return a web process, and write its settings. Those that run with other ones are stopped."""
     root, exchange = deployment.root, read_saved(deployment.root)
-    file = root / _FOLDER / FILE
     remember_generated(deployment, exchange)
-    before, after, own = read_generated(root), _generated(deployment, exchange), read_values(file)
-    # A variable may name another database for one command, and API keys must not vanish with it.
-    after["database"] = before.get("database", after["database"])
-    before = merged(_shared(after, own, _DEFAULTS), {}, before)
-    if write_web_file(file, before, after):
+    before, after = _change(deployment, exchange, exchange)
+    if write_web_file(root / WEB_FILE, before, after):
         stop_side_processes(root, found(root, [WEB.pattern]))
     if after != read_generated(root):
         replace(root / _GENERATED, json.dumps(after).encode())
     return side_process(deployment, WEB)
+
+
+def planned_web_values(
+    deployment: Deployment, recorded: ExchangeFile, wanted: ExchangeFile
+) -> Values:
+    """Return what `web.toml` has once `wanted` has taken the place of `recorded`."""
+    return updated_web_values(deployment.root / WEB_FILE, *_change(deployment, recorded, wanted))
+
+
+def _change(
+    deployment: Deployment, recorded: ExchangeFile, wanted: ExchangeFile
+) -> tuple[Values, Values]:
+    """Return the generated values that `web.toml` has, and those that it should have."""
+    root, after = deployment.root, _generated(deployment, wanted)
+    own, before = read_values(root / WEB_FILE), read_generated(root)
+    if not (root / _GENERATED).exists():  # As in `remember_generated`.
+        before = _shared(_generated(deployment, recorded), own)
+    # A variable may name another database for one command, and API keys must not vanish with it.
+    after["database"] = before.get("database", after["database"])
+    return merged(_shared(after, own, _DEFAULTS), {}, before), after
 
 
 def read_generated(root: Path) -> dict[str, Any]:
@@ -147,5 +165,5 @@ def _shared(values: Values, own: Values, names: Collection[str] | None = None) -
 
 def _generated(deployment: Deployment, exchange: ExchangeFile) -> dict[str, Any]:
     """Return the settings that follow from the public file, the members and the vault."""
-    values = planned_settings(deployment, exchange)[f"{_FOLDER}/{FILE}"]
+    values = planned_settings(deployment, exchange)[WEB_FILE]
     return merged(values, {}, web_values(exchange, PurePath("..", FILES)))

@@ -8,7 +8,7 @@ from quorumbook.cluster.operations.deploy.saved_file import planned_settings, re
 from quorumbook.cluster.operations.deploy.starter import start_program
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.runtime.local.deployment import Deployment, ensure_key
-from quorumbook.cluster.runtime.local.settings_files import read_values, write_values
+from quorumbook.cluster.runtime.local.settings_files import Values, read_values, write_values
 from quorumbook.cluster.runtime.local.side_processes import found, stop_side_processes
 from quorumbook.cluster.services.webhooks.settings import (
     KEY,
@@ -31,12 +31,17 @@ def secret_addresses(root: Path, file: ExchangeFile) -> dict[str, str]:
     }
 
 
+def planned_webhook_values(deployment: Deployment, file: ExchangeFile) -> Values:
+    """Return the sender's settings for a file. Raises DeploymentError."""
+    values = planned_settings(deployment, file)[SETTINGS]
+    addresses = secret_addresses(deployment.root, file)
+    return {**values, "addresses": addresses} if addresses else values
+
+
 def start_webhooks(deployment: Deployment) -> None:
     """Start the sender, unless it runs with the settings of the cluster's file."""
-    root, file = deployment.root, read_saved(deployment.root)
-    values = planned_settings(deployment, file)[SETTINGS]
-    if addresses := secret_addresses(root, file):
-        values = {**values, "addresses": addresses}
+    root = deployment.root
+    values = planned_webhook_values(deployment, read_saved(root))
     ensure_key(root / KEY)
     if write_values(root / SETTINGS, values):
         stop_side_processes(root, found(root, [WEBHOOKS.pattern]))

@@ -9,6 +9,6 @@
 5. Operators vote for the keys, check the result, and sign again. Then the other programs start.
 
 A restore, the replacement of a machine and a change of servers or people (`changes`, `updating`)
-take the same steps. `applying` changes the file's settings, and `upkeep` has the jobs that each
-server runs by itself.
+take the same steps. `applying` changes the file's settings, `reconciling` chooses between these
+procedures, and `upkeep` has the jobs that each server runs by itself.
 """

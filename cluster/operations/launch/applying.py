@@ -37,7 +37,15 @@ from quorumbook.cluster.operations.public_file.exchange_file import (
     parse_exchange,
     with_settings,
 )
+from quorumbook.cluster.operations.reconcile.exchange_log import observe_log
 from quorumbook.cluster.operations.reconcile.limit_votes import cast_votes, votes_for_change
+from quorumbook.cluster.operations.reconcile.limits import (
+    LATE_LIMIT,
+    OPEN_PARLAYS,
+    limit_steps,
+    limits_in,
+)
+from quorumbook.cluster.operations.reconcile.steps import Unknown
 from quorumbook.cluster.operations.releases.installed import own_release
 from quorumbook.cluster.operations.releases.quorum import refresh_quorum
 from quorumbook.cluster.runtime.local.folder_lock import locked
@@ -45,7 +53,7 @@ from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue import clients
-from quorumbook.cluster.runtime.venue.maker_votes import missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, missing_votes
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
 from quorumbook.node.domain.limits import Limit
@@ -95,10 +103,8 @@ class _Applying:
         """Bring the operator's folder up to date."""
         self._keeps_servers = keeps_servers
         self._data, self._person = data, person = operator.data, operator.person
-        in_log: tuple[int, ...] = ()
         try:
             refresh_quorum(data, data, clients.OPERATOR)
-            in_log = tuple(clients.read(data, lambda client: client.queries.status()).limits)
         except DeploymentError as error:
             person.warn(f"the stored quorum counts, because the nodes were not asked: {error}")
         own = operator_folder.own_files(data)
@@ -109,9 +115,6 @@ class _Applying:
         self._last_seen = own.applied
         own, self._doubtful = catching_up.catch_up(own, [own.file.backups], operator)
         self._own, self._current = self._saved(own), own.settings
-        for limit, named, voted in zip(Limit, limits_of(own.file), in_log, strict=False):
-            if named != voted:
-                person.warn(f"{limit.name.lower()} is {voted} in the log, and {named} in the file")
 
     def run(self, path: Path | None, confirm: Callable[[], None], *, cancels: bool) -> int:
         if self._doubtful:
@@ -330,7 +333,17 @@ class _Applying:
             return []
         last_voter = self._file.operators[self._name] if is_last else ""
 
-        keeps = before.open_parlays == after.open_parlays  # A vote may have stopped the house.
+        log = observe_log(self._data, maker)
+        if isinstance(log, Unknown):
+            raise DeploymentError(f"this change needs votes at the nodes: {log.reason}")
+        if before.late_limit != after.late_limit and LATE_LIMIT not in log.limits:
+            raise DeploymentError(f"this change needs two nodes that show their {LATE_LIMIT}")
+        # A signature must not undo these. Each operator is asked about them afterwards.
+        steps = limit_steps(log.limits, limits_in(before), limits_in(after))
+        by_hand = {step.name for step in steps if step.needs_consent}
+        has_other_house = bool(before.parlays) and OPEN_PARLAYS not in log.limits
+        votes = [vote for vote in votes if vote.name not in by_hand]
+        keeps = before.open_parlays == after.open_parlays or OPEN_PARLAYS in by_hand
 
         async def cast(client: Client) -> list[str]:
             of_maker = (
@@ -338,6 +351,8 @@ class _Applying:
                 if changes_house
                 else []
             )
+            if has_other_house:
+                of_maker = [vote for vote in of_maker if not isinstance(vote, HouseVote)]
             return await cast_votes(client, [*votes, *of_maker], last_voter)
 
         waiting = clients.trade(self._data, cast)

@@ -135,8 +135,10 @@ class Voting:
     async def _is_late_limit_set(self, client: Client) -> bool:
         """Vote for the late limit, and return whether that vote has been executed.
 
-        No query shows this limit, and the first operator could set it before protection began. So
-        each other operator sets it again. A vote that is gone long before it expires was executed.
+        No confirmed query shows this limit, and the first operator could set it before protection
+        began. So each other operator sets it again.
+
+        A vote that is gone long before it expires was executed.
         """
         vote = late_limit_vote(self._file)
         is_waiting = bool(await vote.voters(client))

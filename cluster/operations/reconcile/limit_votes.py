@@ -3,12 +3,17 @@
 import struct
 import time
 from collections.abc import Sequence
+from pathlib import Path
 from typing import NamedTuple
 
 from quorumbook.client import Client, RejectedError
-from quorumbook.cluster.operations.launch.settings import limits_of
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.runtime.venue.maker_votes import MakerVote
+from quorumbook.cluster.operations.reconcile.exchange_log import observe_log
+from quorumbook.cluster.operations.reconcile.limits import LATE_LIMIT, OPEN_PARLAYS
+from quorumbook.cluster.operations.reconcile.steps import SetLimit, Unknown
+from quorumbook.cluster.runtime.local.deployment import genesis_limits
+from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, MakerVote
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
@@ -18,13 +23,13 @@ class LimitVote(NamedTuple):
     """A vote to give one limit a new value."""
 
     limit: Limit | None
-    """None stands for the late limit, which has its own command, and which no query shows."""
+    """None stands for the late limit, which has its own command."""
     value: int
 
     @property
     def name(self) -> str:
         """The limit's name in the public file."""
-        return "late_limit" if self.limit is None else self.limit.name.lower()
+        return LATE_LIMIT if self.limit is None else self.limit.name.lower()
 
     @property
     def command(self) -> tuple[int, bytes]:
@@ -79,9 +84,31 @@ def late_limit_vote(file: ExchangeFile) -> LimitVote:
 
 def votes_for_change(before: ExchangeFile, after: ExchangeFile) -> list[LimitVote]:
     """Return a vote for each limit that differs between two files."""
-    old, new = limits_of(before), limits_of(after)
+    old, new = (genesis_limits(file.profile, file.limits) for file in (before, after))
     votes = [LimitVote(limit, new[limit]) for limit in Limit if new[limit] != old[limit]]
     return votes + [late_limit_vote(after)] * (after.late_limit != before.late_limit)
+
+
+def votes_for(data: Path, maker: bytes | None, steps: Sequence[SetLimit]) -> list[Vote]:
+    """Return the votes that these steps still need. Raises DeploymentError.
+
+    A person may have taken long to agree, so a limit must still have the value that was shown.
+    """
+    if not steps:
+        return []
+    if isinstance(log := observe_log(data, maker), Unknown):
+        raise DeploymentError(f"the limits cannot be changed: {log.reason}")
+    votes: list[Vote] = []
+    for step in (step for step in steps if log.limits.get(step.name) != step.wanted):
+        if log.limits.get(step.name) != step.found:
+            raise DeploymentError(f"somebody has just changed {step.name}: repeat the command")
+        if step.name == OPEN_PARLAYS:
+            assert maker is not None  # Otherwise the log would not show this limit.
+            votes.append(HouseVote(maker, step.wanted))
+        else:
+            limit = None if step.name == LATE_LIMIT else Limit[step.name.upper()]
+            votes.append(LimitVote(limit, step.wanted))
+    return votes
 
 
 async def cast_votes(client: Client, votes: Sequence[Vote], last_voter: str = "") -> list[str]:

@@ -52,6 +52,8 @@ class Venue(msgspec.Struct, frozen=True):
     setup: Setup
     restrictions: tuple[str, ...] = ()
     """The kill switch and the pause that hold for the whole exchange."""
+    late_limit: int | None = None
+    """In micro-USDC. A node of 0.9.0 does not show it, and one may run during an upgrade."""
 
 
 class Rules(msgspec.Struct, frozen=True):

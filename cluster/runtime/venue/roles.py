@@ -56,6 +56,13 @@ def grant_role(root: Path, role: Role, public_key: bytes) -> None:
         agree(root, lambda client: client.admin.grant_key(role, public_key))
 
 
+def is_revoked(root: Path, name: str) -> bool:
+    """Return whether the key of that name in a cluster's folder is revoked."""
+    file = open_deployment(root).key_file(name)
+    key = _known(root).get(bytes(read_key(file).verify_key)) if file.exists() else None
+    return key is not None and bool(key.revoked)
+
+
 def protect_cluster(deployment: Deployment, *, signed_commands: bool = False) -> None:
     """Protect a cluster whose three operators are all on this machine, unless it is protected."""
     root = deployment.root

@@ -18,6 +18,17 @@ def require_yes(question: str) -> None:
         click.confirm(question, abort=True, err=True)
 
 
+def asks_yes(question: str) -> bool:
+    """Ask a question, and return whether the answer is yes. The end of the input means no."""
+    with whole_paste():
+        try:
+            return click.confirm(question, err=True)
+        except click.Abort as error:
+            if not isinstance(error.__context__, EOFError):  # Ctrl-C ends the command.
+                raise
+            return False
+
+
 def ask_hidden(question: str, default: str | None = None) -> str:
     """Return a secret that the person types or pastes. The terminal does not show it."""
     with whole_paste():

@@ -25,7 +25,7 @@ DUMPED: Final = "dumped"
 _PREFIX: Final = "quorumbook_machine"
 _FOLDERS: Final = ("quorumbook", "postgresql", "prometheus", "quorumbook-signer")
 _DISKS: Final = ("/", *(f"/var/lib/{name}" for name in _FOLDERS), "/var/log", "/var/cache", "/opt")
-_SILENT_SECONDS_MAX: Final = 900
+SILENT_SECONDS_MAX: Final = 900
 _UNWATCHED_SECONDS_MAX: Final = 60
 Role = Literal["primary", "standby", "waiting", "replaced", "empty"]
 
@@ -91,7 +91,7 @@ class Reporter:
     def trouble(self) -> str:
         """Return why the machine may be out of date; "" if it is not."""
         status = read_status(self._folder)
-        if time.time() - status.synced_at > _SILENT_SECONDS_MAX:
+        if time.time() - status.synced_at > SILENT_SECONDS_MAX:
             return "quorumbook-sync has not finished in the last 15 minutes"
         return f"quorumbook-sync fails at: {', '.join(status.failed)}" if status.failed else ""
 
@@ -112,7 +112,7 @@ class Reporter:
         with suppress(FileNotFoundError):
             age = time.time() - (self._folder / DUMPED).stat().st_mtime
         status = read_status(self._folder)
-        is_recent = time.time() - status.synced_at <= _SILENT_SECONDS_MAX
+        is_recent = time.time() - status.synced_at <= SILENT_SECONDS_MAX
         end = status.site_certificate_end
         yield from gauges(
             _PREFIX,

@@ -15,7 +15,7 @@ from quorumbook.cluster.runtime.local.settings_files import (
     write_values,
 )
 from quorumbook.cluster.services.web.settings.site.settings import load_site
-from quorumbook.cluster.services.web.settings.web_settings import WebSettings, load_settings
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings, settings_of
 from quorumbook.config import Member
 
 _SHARED_LISTS: Final = ("urls", "proxies", "metrics_networks")
@@ -24,25 +24,27 @@ _SHARED_LISTS: Final = ("urls", "proxies", "metrics_networks")
 
 def write_web_file(file: Path, before: Values, after: Values) -> bool:
     """Do as `write_settings`. Raises ConfigError if the process could not start with the result."""
+    values = updated_web_values(file, before, after)
+    if values == read_values(file):
+        return False
+    settings_of(values, file)
+    return write_values(file, values)
+
+
+def updated_web_values(file: Path, before: Values, after: Values) -> Values:
+    """Return the values of a file, once the generated ones have changed from `before`."""
     own = read_values(file)
     if isinstance(own.get("site"), str) and before.get("site") != after.get("site"):
         site = msgspec.to_builtins(load_site(file.parent / own["site"]))
         own["site"] = {name: value for name, value in site.items() if value}
-    values, draft = merged(own, before if own else {}, after), file.with_suffix(".draft.toml")
+    values = merged(own, before if own else {}, after)
     for name in _SHARED_LISTS:
         if before.get(name) != after.get(name) and isinstance(own.get(name), list):
             # A list that is no longer generated falls back to its default, which a file replaces.
             new = after.get(name, getattr(WebSettings((), "", "", ""), name))
             if added := [one for one in own[name] if one not in (*before.get(name, ()), *new)]:
                 values[name] = [*new, *added]
-    if values == own:
-        return False
-    try:
-        write_values(draft, values)
-        load_settings(draft)
-    finally:
-        draft.unlink(missing_ok=True)
-    return write_values(file, values)
+    return values
 
 
 def node_addresses(members: Sequence[Member]) -> dict[str, list[str]]:

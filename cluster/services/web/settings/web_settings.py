@@ -1,8 +1,10 @@
 """What a web process is told: its TOML file."""
 
 import ipaddress
+from collections.abc import Mapping
+from copy import deepcopy
 from pathlib import Path
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 from urllib.parse import urlsplit
 
 from msgspec import Meta, Struct, field
@@ -255,7 +257,12 @@ def _check_relayer(settings: WebSettings) -> None:
 
 def load_settings(file: Path) -> WebSettings:
     """Return the settings in a file; relative paths start at its folder. Raises ConfigError."""
-    given = read(file)
+    return settings_of(read(file), file)
+
+
+def settings_of(values: Mapping[str, Any], file: Path) -> WebSettings:
+    """Return the settings that `file` would have with these values. Raises ConfigError."""
+    given = deepcopy(dict(values))
     for name in ("key", "server_key", "authorities", "database", "state"):
         value = given.get(name)
         if isinstance(value, str) and value and "://" not in value:

@@ -18,6 +18,7 @@ from quorumbook.cluster.operations.launch.leading import launch
 from quorumbook.cluster.operations.launch.machine_keys import write_machine_safe
 from quorumbook.cluster.operations.launch.messages import public_of
 from quorumbook.cluster.operations.launch.operator_folder import own_files
+from quorumbook.cluster.operations.launch.reconciling import drift
 from quorumbook.cluster.operations.launch.review import check_proposal
 from quorumbook.cluster.operations.launch.signed_settings import (
     BYTES_MAX,
@@ -29,6 +30,7 @@ from quorumbook.cluster.operations.launch.upkeep.delivery import SettingsBucket
 from quorumbook.cluster.operations.launch.upkeep.reporter import Reporter, read_status
 from quorumbook.cluster.operations.launch.waiting import RefusedError
 from quorumbook.cluster.operations.public_file.exchange_file import read_exchange
+from quorumbook.cluster.operations.reconcile.steps import lines_of
 from quorumbook.cluster.operations.releases.quorum import stored_quorum
 from quorumbook.cluster.operations.releases.signing import Statement
 from quorumbook.cluster.runtime.local.deployment import open_deployment
@@ -128,6 +130,62 @@ def test_change_waits_if_the_votes_on_its_limits_have_ended(running: Founders) -
     assert own_files(running.folder / "cleo").file.limits["rate_refill"] == 78
     assert rate_in_log(running) == 78
     assert clients.read(running.folder / "ben", lambda one: one.queries.votes()) == []
+
+
+def set_by_hand(founders: Founders, *words: str) -> None:
+    """Let two operators vote for something beside the file."""
+    Terminal(founders.folder / "ana")(*words, code=3)
+    Terminal(founders.folder / "ben")(*words)
+
+
+def run_apply(founders: Founders, name: str, *words: str, answers: str = "") -> tuple[int, str]:
+    """Return the exit code and the screen of an operator's command."""
+    command = ["apply", *words, "--no-wait", "--data", str(founders.folder / name)]
+    result = CliRunner().invoke(app, command, input=answers)
+    return result.exit_code, " ".join(result.output.split())
+
+
+def test_limits_that_were_set_by_hand_need_a_quorum_and_consent(running: Founders) -> None:
+    file = changed(running, "[limits]\nrate_refill = 70", "late_limit = 40")
+    agree(running, file)
+    assert sync(running) == []
+    assert run_apply(running, "ana")[0] == run_apply(running, "ben")[0] == 0
+    set_by_hand(running, "config", "limit", "rate_refill", "20")
+    set_by_hand(running, "config", "late-limit", "900")
+    Terminal(running.folder / "ana")("pause", "cancel-only")
+
+    plan = run_apply(running, "ana", str(file), "--plan")[1]
+    assert "rate_refill is 20 in the log, and 70 in the file" in plan
+    assert "late_limit is 900.000000 in the log, and becomes 40.000000" in plan
+    assert "stays: the exchange is paused" in plan
+    assert "rate_refill is 20" in " ".join(lines_of(drift(running.folder / "ben")))
+
+    code, screen = run_apply(running, "ana", str(file), "--yes")
+    assert (code, "your votes on late_limit are counted" in screen) == (3, True)
+    code, screen = run_apply(running, "ben", answers="n\ny\n")
+    assert (code, "all else is applied. rate_refill is 20" in screen) == (3, True)
+
+    # A signature on another value does not loosen it either.
+    agree(running, file := changed(running, "[limits]\nrate_refill = 80", "late_limit = 40"))
+    assert rate_in_log(running) == 20
+    assert run_apply(running, "ana", "--undo", "rate_refill")[0] == 3
+    assert rate_in_log(running) == 20
+    code, screen = run_apply(running, "cleo", str(file), "--yes", "--undo", "rate_refill")
+    assert (code, "stays: the exchange is paused" in screen, rate_in_log(running)) == (0, True, 80)
+    set_by_hand(running, "pause", "none")
+
+
+def test_what_an_operator_cannot_see_is_unknown(running: Founders) -> None:
+    agree(running, changed(running, "[limits]\nrate_refill = 71"))
+    assert sync(running) == []
+
+    # Ben's folder has older limits than the log, and he must not vote for those.
+    assert lines_of(drift(running.folder / "ben"))[0].startswith("unknown: whether the limits")
+    (running.machines[WEB].reported / "status.json").unlink()
+    (line,) = lines_of(drift(running.folder / "cleo"))
+    assert line.startswith(f"unknown: the programs and settings of {WEB}")
+    assert sync(running) == []
+    sign(running, "ben")
 
 
 def test_deleted_proposal_can_be_cancelled(running: Founders) -> None:

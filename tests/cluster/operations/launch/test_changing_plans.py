@@ -11,10 +11,16 @@ from quorumbook.cluster.operations.launch import messages
 from quorumbook.cluster.operations.launch.changes import rotating
 from quorumbook.cluster.operations.launch.changes.checks import check_new_keys
 from quorumbook.cluster.operations.launch.changes.members import check_members
-from quorumbook.cluster.operations.launch.comparing import procedures_for
+from quorumbook.cluster.operations.launch.comparing import (
+    ChangeServers,
+    SignSettings,
+    read_wanted,
+    steps_to,
+)
 from quorumbook.cluster.operations.launch.joining import Options, join
 from quorumbook.cluster.operations.launch.leading import Request
 from quorumbook.cluster.operations.launch.messages import MachineKeys
+from quorumbook.cluster.operations.launch.observing import observe
 from quorumbook.cluster.operations.launch.operator_folder import own_files
 from quorumbook.cluster.operations.launch.review import check_proposal
 from quorumbook.cluster.operations.launch.safes import files_in, unsealed_files_in
@@ -211,18 +217,25 @@ def test_command_names_a_wrong_option(running: Founders, words: str, reason: str
 
 
 def test_apply_chooses_the_procedures_from_the_difference(running: Founders) -> None:
-    def chosen(top: str, end: str) -> tuple[bool, ...]:
+    observed = observe(data := running.folder / "cleo")
+
+    def chosen(top: str, end: str) -> list[type]:
         (file := running.folder / "chosen.toml").write_text(
             f"{top}\n{running.file.read_text()}{end}"
         )
-        return tuple(map(bool, procedures_for(file, running.folder / "cleo")))[:3]
+        steps = steps_to(read_wanted(file, data, observed.own), observed, Request())
+        return [
+            type(step)
+            for step in steps
+            if isinstance(step, ChangeServers) or (isinstance(step, SignSettings) and step.lines)
+        ]
 
     claimer, origins = f'claimer = "{WEBS[1]}"\n', '[web]\ncors_origins = ["https://app.example"]'
-    assert chosen("", "") == (False, False, False)
-    assert chosen("", origins) == (True, False, False)
-    assert chosen("", claimer) == (False, True, False)
-    assert chosen("", claimer + origins) == (True, True, False)
-    assert chosen("passkeys = true", claimer) == (True, True, True)
+    assert chosen("", "") == []
+    assert chosen("", origins) == [SignSettings]
+    assert chosen("", claimer) == [ChangeServers]
+    assert chosen("", claimer + origins) == [SignSettings, ChangeServers]
+    assert chosen("passkeys = true", claimer) == [ChangeServers, SignSettings]
     with pytest.raises(DeploymentError, match="line 1, profile: a running exchange cannot change"):
         chosen('profile = "dev"', "")
 

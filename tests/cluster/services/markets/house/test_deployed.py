@@ -184,6 +184,12 @@ def test_up_and_apply_take_the_house_from_the_public_file_as_a_launch_does(tmp_p
             lambda: clients.trade(terminal.data, lambda one: bet(one, account)) == FILLED, 120
         )
 
+        terminal("risk", "house", "--most-open", "0")
+        terminal("up", "--detach")
+        assert "open_parlays is 0 in the log" in terminal("apply", str(file), "--yes", code=3)
+        terminal("apply", str(file), "--yes", "--undo", "open_parlays")
+        assert terminal("risk", "house")["house"]["most_open"] > 0
+
         file.write_text(text)
         terminal("apply", str(file), "--yes")
         house = clients.read(terminal.data, lambda client: client.queries.house())

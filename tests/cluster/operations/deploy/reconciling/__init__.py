@@ -1,0 +1,1 @@
+"""A model of `apply` for an exchange from `up`."""

@@ -1,0 +1,1 @@
+"""Tests of what `apply` shares for both kinds of exchange."""
