@@ -162,7 +162,8 @@ def _on_this_machine(
     )
     is_changed = file is not None
     file = file or machine_restore.lost_file(choice.open(store, restores=True)[0], safe, scratch)
-    exchange = check_restored_file(file, machine_restore.file_in(safe) if is_changed else None)
+    lost = machine_restore.file_in(safe) if is_changed else None
+    exchange = check_restored_file(file, lost)
     machine_restore.require_new_store(file, exchange.backups, store)
     plan, wish = plan_in(exchange), f"{safe.resolve()} {store} {point}"
     is_resumed = machine_restore.is_resumed(data, wish)
@@ -176,7 +177,7 @@ def _on_this_machine(
         (data / UNFINISHED).write_text(wish)
     machine_restore.take_settings(safe, data, warn)
     tables = restore_tables(store, choice, None, None, no_history=False)
-    started = start_exchange(data, Description(plan, file=file, is_restored=True))
+    started = start_exchange(data, Description(plan, file=file, is_restored=True, lost=lost))
     (data / UNFINISHED).unlink()
     reached = read_point(data)
     assert reached is not None

@@ -76,6 +76,8 @@ class Description:
     """It takes the place of the exchange's saved file."""
     is_restored: bool = False
     """Whether the log already has the kind and the limits that `file` names."""
+    lost: ExchangeFile | None = None
+    """The saved file of the exchange that is restored, if `file` is another one."""
     mentions_unused_keys: bool = True
     """Whether a note names the keys of `file` that only `launch` uses."""
 
@@ -110,6 +112,8 @@ class Description:
             if is_new:
                 limits = genesis_limits(file.profile, file.limits)
                 whole = replace(whole, plan=replace(whole.plan, limits=limits))
+        elif self.lost:  # Otherwise a file that names no window would end it.
+            file = structs.replace(file, limits=usual_window(file.kind, self.lost) | file.limits)
         if whole.site:
             site, pictures = read_site(whole.site)
             files = {name: one for name, one in files.items() if not name.startswith("site.")}
