@@ -2,6 +2,7 @@
 
 import dataclasses
 from collections.abc import Iterable, Sequence
+from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -157,7 +158,7 @@ def command(  # noqa: PLR0913 - one for each option
     order = reconciling.Order(file, request, _listed(done), cancel, waits=not no_wait)
     with backup_failures_explained(), mistakes_listed():
         if plan:
-            lines = lines_of(reconciling.plan(order, operator))
+            lines = lines_of(reconciling.plan(order, operator), person.undoes)
             return Result({"plan": lines}, *lines or [NO_CHANGE])
         return _launched(order, operator, person, certificate)
 
@@ -166,7 +167,23 @@ def _listed(values: Iterable[str]) -> list[str]:
     return [word for value in values for word in value.lower().replace(",", " ").split()]
 
 
+def _require_known(names: Iterable[str]) -> None:
+    """Refuse a mistyped name for --undo. One that needs no undoing is right, as after a repeat."""
+    from quorumbook.cluster.operations.public_file import web_tables
+    from quorumbook.cluster.operations.public_file.exchange_file import READERS
+
+    tables = web_tables.READERS
+    known = [*READERS["limits"], "late_limit", "open_parlays", "passkeys", "named_outcomes"]
+    known += [*tables["web"], *(f"{table}.{key}" for table in tables for key in tables[table])]
+    for name in names:
+        if ".".join(name.split(".")[:2]) not in known:
+            hint = "".join(f". Is it {word}?" for word in get_close_matches(name, known, 1))
+            raise click.UsageError(f"--undo: there is no limit or setting {name}{hint}")
+
+
 def _person(*, yes: bool, undo: frozenset[str]) -> Person:
+    _require_known(undo)
+
     def consents(step: SetLimit) -> bool:
         if step.name in undo or yes:
             return step.name in undo or not step.needs_consent
@@ -192,7 +209,7 @@ def _on_this_machine(file: Path | None, data: Path, person: Person, *, plan: boo
         refuse_joined_server(data)
         description = Description(plan_in(read_exchange(file, is_local=True)), file=file)
         if plan:
-            lines = lines_of(reconciling.plan(data, description)) or [NO_CHANGE]
+            lines = lines_of(reconciling.plan(data, description), person.undoes) or [NO_CHANGE]
             return Result({"plan": lines}, *lines)
         planned, lines, left = reconciling.apply(data, description, person)
         _require_done(left)

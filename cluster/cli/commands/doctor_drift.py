@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from quorumbook.cluster.operations.public_file.exchange_file import FILE
-from quorumbook.cluster.operations.reconcile.steps import Restricted, lines_of
+from quorumbook.cluster.operations.reconcile.steps import Report, Restricted, lines_of
 from quorumbook.cluster.runtime.local.deployment import Deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError, reason_of
 from quorumbook.cluster.runtime.service.finding import Finding
@@ -32,8 +32,9 @@ def check_public_file(deployment: Deployment) -> Iterator[Finding]:
     except (DeploymentError, ConfigError, OSError) as error:
         yield Finding(_CHECK, "warning", f"unknown: {reason_of(error)}", "repair that")
         return
-    # The check `trading` has reported the pauses.
+    # Pauses are no difference from the file, and the check `trading` reports those of all markets.
     if lines := lines_of(step for step in steps if not isinstance(step, Restricted)):
-        yield Finding(_CHECK, "warning", " ".join(lines), _ADVICE)
+        has_steps = not all(isinstance(step, Report) for step in steps)
+        yield Finding(_CHECK, "warning", " ".join(lines), _ADVICE if has_steps else "")
     else:
         yield Finding(_CHECK, "ok", "the exchange runs as it says")

@@ -24,7 +24,7 @@ from quorumbook.cluster.operations.deploy.saved_file import (
 )
 from quorumbook.cluster.operations.deploy.web import WEB_FILE
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
-from quorumbook.cluster.operations.public_file.named_files import web_values
+from quorumbook.cluster.operations.public_file.named_files import names_of_copies, web_values
 from quorumbook.cluster.operations.reconcile.exchange_log import log_reports
 from quorumbook.cluster.operations.reconcile.limits import limit_steps, limits_in
 from quorumbook.cluster.operations.reconcile.steps import (
@@ -111,13 +111,20 @@ def _with_needed_recorder(file: ExchangeFile, observed: Observed) -> ExchangeFil
 def _file_steps(wanted: Wanted, observed: Observed) -> Iterator[Step]:
     files, copies = wanted.named_files, observed.named_files
     changed = [name for name, content in files.items() if content != copies.get(name)]
-    if observed.has_edited_block_list and (BLOCK_LIST in changed or BLOCK_LIST not in files):
-        changed = [name for name in changed if name != BLOCK_LIST]
-        line = (
-            f"{BLOCK_LIST} was edited by hand in {FILES}/, so it stays unless you add "
-            f"`--undo {BLOCK_LIST}`, or apply a list that is the same."
+    if observed.has_edited_block_list:
+        edited = f"{BLOCK_LIST} was edited by hand in {FILES}/"
+        old, new = (
+            names_of_copies(file).get(BLOCK_LIST) for file in (observed.recorded, wanted.file)
         )
-        yield Undo([line], BLOCK_LIST)
+        if old != new:
+            line = f"{edited}, so only `--undo {BLOCK_LIST}` lets this file end that list."
+            yield Undo([line], BLOCK_LIST, is_required=True)
+        elif BLOCK_LIST in changed:
+            changed.remove(BLOCK_LIST)
+            line = f"{edited}, so it stays unless you add `--undo {BLOCK_LIST}`."
+            yield Undo([line], BLOCK_LIST)
+        elif BLOCK_LIST not in files:
+            yield Report([f"stays: {edited}. Make the same edit in the list that you apply."])
     lines = changed_values(observed.recorded, wanted.file)
     if lines := lines + [f"{name} changes." for name in changed]:
         yield SaveFile(lines)
@@ -178,5 +185,5 @@ def _local_settings(file: ExchangeFile, observed: Observed) -> Iterator[Step]:
     planned = dotted(observed.settings[WEB_FILE].planned)
     for name, value in dotted(web_values(file, PurePath("..", FILES))).items():
         if planned.get(name) != value:
-            line = f"stays: {name} was changed by hand in {WEB_FILE}. `--undo {name}` resets it"
+            line = f"stays: {name} was changed by hand in {WEB_FILE}. `--undo {name}` resets it."
             yield LocalSetting([line], name, value)

@@ -10,7 +10,7 @@ from msgspec import structs
 
 from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.cluster.operations.deploy.programs import CLAIMER, PAYER, RECORDER, WEB
-from quorumbook.cluster.operations.deploy.saved_file import OPTIONAL, with_program
+from quorumbook.cluster.operations.deploy.saved_file import BLOCK_LIST, OPTIONAL, with_program
 from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
 from quorumbook.cluster.operations.public_file.exchange_file import (
     CHAIN_VARIABLE,
@@ -277,6 +277,8 @@ def _read_local(
         *(_mistakes_in_change(file, saved) if saved else ()),
     ]:
         raise mistakes_error(read_text(path), str(path), mistakes)
+    if saved and not (path.parent / file.access.get("block_list", "")).is_file():
+        files.pop(BLOCK_LIST, None)  # That is the exchange's copy, which may be edited by hand.
     if saved and saved.has_vault:  # With what the file may leave out.
         file = structs.replace(file, vault=saved.vault)
     hosts = file.hosts

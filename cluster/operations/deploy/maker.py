@@ -1,12 +1,14 @@
 """The market maker of a cluster on this machine.
 
-DATA/maker/   wallet.key, which owns its account, the house's last limit, and the process's log
+DATA/maker/   wallet.key, which owns its account, votes.json, and the process's log
 """
 
 import asyncio
 from functools import partial
 from pathlib import Path
 from typing import Final
+
+import msgspec
 
 from quorumbook.client import Client
 from quorumbook.client.record_types.records import AccountRecord
@@ -28,7 +30,7 @@ from quorumbook.cluster.runtime.output.console import currency_in, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.runtime.venue.deposits import credit, open_account
-from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, RateVote, routine_votes
 from quorumbook.cluster.runtime.venue.roles import agree
 from quorumbook.cluster.services.markets.accepted import accepted_file, with_removed_rows
 from quorumbook.cluster.services.markets.file import MarketsFile
@@ -46,9 +48,16 @@ from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.config.text_files import read_text
 from quorumbook.node.domain.limits import Limit
 
-_VOTED_PARLAYS: Final = "open-parlays"
+_VOTES: Final = "votes.json"
 _FIRST_DEPOSIT: Final = 10_000_000
 """It opens the account of a maker that has no work yet."""
+
+
+class _Voted(msgspec.Struct):
+    """What the last starts have voted for. If the log has something else, people have chosen it."""
+
+    open_parlays: int
+    has_rate: bool = False
 
 
 def start_maker(deployment: Deployment, file: MarketsFile | None) -> list[str]:
@@ -112,27 +121,32 @@ def _start(deployment: Deployment, file: MarketsFile | None) -> list[str]:
 
 def _vote(root: Path, address: bytes, open_parlays: int) -> list[str]:
     """Give the maker its rate and its house. Other operators' missing votes stop no quotes."""
-    lines, record = [], root / MAKER.folder / _VOTED_PARLAYS
-    last = int(record.read_text()) if record.exists() else open_parlays
-    has_house = read(root, lambda client: client.queries.house()) is not None
-    # Operators may have stopped the house, or given it to another account. So only an edit of the
-    # files changes one that exists. That of a public file is made with its other limits.
-    is_edited = last != open_parlays and (not last or house_in(root) is None)
-    votes = read(root, lambda client: missing_votes(client, address, open_parlays))
-    if has_house and open_parlays and not is_edited:
-        votes = [vote for vote in votes if not isinstance(vote, HouseVote)]
-    voted = open_parlays
-    for vote in votes:
+    record, lines = root / MAKER.folder / _VOTES, []
+    last = msgspec.json.decode(record.read_bytes(), type=_Voted) if record.exists() else None
+    last = last or _Voted(open_parlays)
+    house = read(root, lambda client: client.queries.house())
+    found = house.most_open if house else 0
+    # Operators may have stopped the house, so only an edit of a markets file raises its limit here,
+    # and only from the value that it had given. A public file's is set with the other limits.
+    is_edited = house_in(root) is None and open_parlays != last.open_parlays
+    sets_limit = not open_parlays or (
+        is_edited and (found == last.open_parlays or open_parlays < found)
+    )
+    options = {"keeps_limit": not sets_limit, "keeps_rate": last.has_rate}
+    voted = _Voted(open_parlays, last.has_rate)
+    for vote in read(root, lambda client: routine_votes(client, address, open_parlays, **options)):
         try:
             agree(root, vote.send)
-            if isinstance(vote, HouseVote):
-                lines.append(f"the house may now have {open_parlays:,} open parlays")
         except VotesMissingError:
             lines.append(
                 f"warning: the vote on {vote.name} is waiting: see `quorumbook votes list`"
             )
-            voted = last
-    replace(record, b"%d" % voted)
+            voted.open_parlays = last.open_parlays
+            continue
+        voted.has_rate |= isinstance(vote, RateVote)
+        if isinstance(vote, HouseVote):
+            lines.append(f"the house may now have {open_parlays:,} open parlays")
+    replace(record, msgspec.json.encode(voted))
     return lines
 
 

@@ -83,7 +83,12 @@ def run_markets(
         return []
     try:
         # Without its key, nothing can be imported, but an accepted file can still run.
-        is_blocked = file and is_remembered(root, file.record) and is_revoked(root, CREATOR)
+        is_blocked = bool(file) and is_revoked(root, CREATOR)
+        if file and is_blocked and not is_remembered(root, file.record):
+            raise DeploymentError(  # noqa: TRY301 - the accepted file's programs must start
+                f"{file.path} cannot be imported, because {deployment.key_file(CREATOR)} is "
+                "revoked. Move that file away, and the same command makes a new key"
+            )
         if (file or not only_accepted) and not is_blocked:
             lines = _accept(deployment, file or read_markets_file(path))
     except DeploymentError as error:

@@ -91,7 +91,7 @@ def observe(deployment: Deployment, wanted: Wanted) -> Observed:
     return Observed(
         recorded=recorded,
         named_files=read_named_files(root, recorded, {}),
-        has_edited_block_list=has_edited_block_list(root, wanted.file),
+        has_edited_block_list=has_edited_block_list(root, recorded),
         log=log,
         default_limits=default_limits_of(root),
         keys=dict(_role_keys(root)),

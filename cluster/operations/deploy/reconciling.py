@@ -28,6 +28,7 @@ from quorumbook.cluster.operations.reconcile.steps import (
     NO_CHANGE,
     ImportMarkets,
     Person,
+    Report,
     SetLimit,
     Step,
     Undo,
@@ -91,7 +92,7 @@ def apply(data: Path, description: Description, person: Person) -> Outcome:
     was_down = any(isinstance(step, Unobserved) for step in steps)
     if was_down and any(isinstance(step, StartNodes) for step in steps):
         start_only_nodes(data)
-        steps = _agreed_plan(data, description, person, shown=lines_of(steps))
+        steps = _agreed_plan(data, description, person, shown=lines_of(steps, person.undoes))
     limits = [
         step
         for step in steps
@@ -121,12 +122,22 @@ def _agreed_plan(
 ) -> list[Step]:
     """Return the plan, once the person has agreed to all that was not `shown` before."""
     steps = plan(data, description)
-    lines = [line for line in lines_of(steps) if line not in (shown or ())]
+    for step in steps:
+        if isinstance(step, Undo) and step.is_required and step.name not in person.undoes:
+            raise DeploymentError(f"nothing was changed. {step.lines[0]}")
+    # What stays is named at the end.
+    named = [step for step in steps if isinstance(step, Unobserved) or not _stays(step, person)]
+    lines = [line for line in lines_of(named, person.undoes) if line not in (shown or ())]
     if lines or shown is None:
         for line in lines or [NO_CHANGE]:
             person.tell(line)
         person.confirm("Apply this file?")
     return steps
+
+
+def _stays(step: Step, person: Person) -> bool:
+    is_undone = isinstance(step, LocalSetting) and step.name in person.undoes
+    return isinstance(step, Report) and not is_undone
 
 
 def _prepare_programs(data: Path, steps: Sequence[Step], person: Person) -> None:

@@ -53,7 +53,7 @@ from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue import clients
-from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import routine_votes
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.sports.parlay_settings import NO_ODDS
 from quorumbook.node.domain.limits import Limit
@@ -341,18 +341,16 @@ class _Applying:
         # A signature must not undo these. Each operator is asked about them afterwards.
         steps = limit_steps(log.limits, limits_in(before), limits_in(after))
         by_hand = {step.name for step in steps if step.needs_consent}
-        has_other_house = bool(before.parlays) and OPEN_PARLAYS not in log.limits
         votes = [vote for vote in votes if vote.name not in by_hand]
         keeps = before.open_parlays == after.open_parlays or OPEN_PARLAYS in by_hand
 
         async def cast(client: Client) -> list[str]:
+            options = {"keeps_limit": keeps, "keeps_rate": bool(before.parlays)}
             of_maker = (
-                await missing_votes(client, maker, after.open_parlays, keeps_limit=keeps)
+                await routine_votes(client, maker, after.open_parlays, **options)
                 if changes_house
                 else []
             )
-            if has_other_house:
-                of_maker = [vote for vote in of_maker if not isinstance(vote, HouseVote)]
             return await cast_votes(client, [*votes, *of_maker], last_voter)
 
         waiting = clients.trade(self._data, cast)

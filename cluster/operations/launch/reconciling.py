@@ -148,7 +148,7 @@ def _vote_on_limits(order: Order, data: Path, person: Person) -> list[str]:
         return []
     # Earlier steps may have fetched or signed other limits than the plan has compared with.
     limits = [step for step in drift(data) if isinstance(step, SetLimit)]
-    for line in lines_of(limits):
+    for line in lines_of(limits, person.undoes):
         person.tell(line)
     limits = [step for step in limits if person.consents(step)]
     votes = votes_for(data, operator_folder.own_files(data).agreement.maker, limits)

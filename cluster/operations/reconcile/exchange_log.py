@@ -25,6 +25,7 @@ from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.terms import PauseScope, Scope
 
 _POLLS: Final = 5
 _POLL_SECONDS: Final = 0.3
@@ -34,11 +35,13 @@ class LogState(NamedTuple):
     """What the nodes have agreed on."""
 
     limits: Limits
-    """It lacks `open_parlays` unless the maker has the house, and `late_limit` if unknown."""
+    """It lacks `open_parlays` if another account has the house, and `late_limit` if unknown."""
     revoked: frozenset[str] = frozenset()
     """The public keys of revoked roles."""
     restrictions: tuple[str, ...] = ()
-    """A sentence for each pause or kill switch of the whole exchange."""
+    """Sentences about its pauses and kill switches."""
+    has_other_maker: bool = False
+    """Whether the operators have named another wallet than that of the exchange's maker."""
 
 
 def observe_log(data: Path, maker: bytes | None) -> LogState | Unknown:
@@ -53,7 +56,9 @@ def observe_log(data: Path, maker: bytes | None) -> LogState | Unknown:
         status = await queries.status(linearizable=True)
         limits = {limit.name.lower(): status.limits[limit] for limit in Limit}
         house = await queries.house()
-        if house and maker and (owner := await queries.account_at(maker)):
+        if maker and house is None:
+            limits[OPEN_PARLAYS] = 0
+        elif house and maker and (owner := await queries.account_at(maker)):
             accounts = {record.account for record in await queries.subaccounts(owner.number)}
             if house.account in accounts:
                 limits[OPEN_PARLAYS] = house.most_open
@@ -61,8 +66,15 @@ def observe_log(data: Path, maker: bytes | None) -> LogState | Unknown:
         if late_limit is not None:
             limits[LATE_LIMIT] = late_limit
         revoked = frozenset(key.public_key.hex() for key in await queries.keys() if key.revoked)
-        restrictions = (f"{found.found}; {found.advice}" for found in restrictions_of(statuses))
-        return LogState(limits, revoked, tuple(restrictions))
+        restrictions = [f"{found.found}; {found.advice}" for found in restrictions_of(statuses)]
+        pauses, stops = await queries.market_restrictions()
+        narrow = sum(pause.scope != PauseScope.VENUE for pause in pauses)
+        if narrow := narrow + sum(stop.scope != Scope.VENUE for stop in stops):
+            text = f"pauses and kill switches of events or markets: {narrow:,}"
+            restrictions.append(f"{text}; see `quorumbook risk show`")
+        named = (await queries.maker()).address
+        has_other_maker = bool(maker) and any(named) and named != maker
+        return LogState(limits, revoked, tuple(restrictions), has_other_maker)
 
     try:
         return read(data, ask)
@@ -92,8 +104,10 @@ def log_reports(
     if LATE_LIMIT in recorded and LATE_LIMIT not in log.limits:
         yield unobserved(LATE_LIMIT, Unknown("no two nodes show the same"))
     if OPEN_PARLAYS in recorded and OPEN_PARLAYS not in log.limits:
-        yield Report(["stays: the maker does not have the house: see `quorumbook risk house`"])
+        yield Report(["stays: the maker does not have the house: see `quorumbook risk house`."])
+    if log.has_other_maker:
+        yield Report(["stays: another wallet is named as the maker: see `quorumbook staff maker`."])
     for name in (name for name, key in keys.items() if key in log.revoked):
-        yield Report([f"stays: the key {name} is revoked: see docs/on-call/stolen-keys.md"])
+        yield Report([f"stays: the key {name} is revoked: see docs/on-call/stolen-keys.md."])
     for restriction in log.restrictions:
-        yield Restricted([f"stays: {restriction}"])
+        yield Restricted([f"stays: {restriction}."])

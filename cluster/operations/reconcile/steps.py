@@ -1,6 +1,6 @@
 """The steps from what an exchange has to what its file says, as far as both kinds share them."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, NamedTuple
 
@@ -52,6 +52,8 @@ class Undo(Step):
     """Undoes an edit by hand, but only if --undo has its name."""
 
     name: str
+    is_required: bool = False
+    """Whether the other steps would undo it anyway, so that none is taken without this one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,9 +75,15 @@ class Person(NamedTuple):
 
 def unobserved(what: str, unknown: Unknown) -> Unobserved:
     """Return the report for a part that could not be read."""
-    return Unobserved([f"unknown: {what} ({unknown.reason})"])
+    return Unobserved([f"unknown: {what} ({unknown.reason})."])
 
 
-def lines_of(steps: Iterable[Step]) -> list[str]:
-    """Return the text of a plan."""
-    return [line for step in steps for line in step.lines]
+def lines_of(steps: Iterable[Step], undoes: Container[str] = ()) -> list[str]:
+    """Return the text of a plan. `undoes` has the names that were given with --undo."""
+    lines: list[str] = []
+    for step in steps:
+        if (name := getattr(step, "name", "")) in undoes:
+            lines.append(f"{name} gets the value of the file, because of --undo.")
+        else:
+            lines += step.lines
+    return lines

@@ -86,3 +86,22 @@ async def missing_votes(
     else:
         is_missing = open_parlays > 0
     return votes + [HouseVote(wallet, open_parlays)] * is_missing
+
+
+async def routine_votes(
+    client: Client, wallet: bytes, open_parlays: int, *, keeps_limit: bool, keeps_rate: bool
+) -> list[MakerVote]:
+    """Return those of `missing_votes` that undo nothing which operators may have decided.
+
+    After a theft, they may have named another maker, or given the house to another account.
+    """
+    queries = client.queries
+    house, owner = await queries.house(), await queries.account_at(wallet)
+    own = {record.account for record in await queries.subaccounts(owner.number)} if owner else set()
+    is_decided = {
+        RateVote: keeps_rate,
+        NameVote: any((await queries.maker()).address),
+        HouseVote: house is not None and house.account not in own,
+    }
+    votes = await missing_votes(client, wallet, open_parlays, keeps_limit=keeps_limit)
+    return [vote for vote in votes if not is_decided[type(vote)]]

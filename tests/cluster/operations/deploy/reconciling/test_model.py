@@ -1,13 +1,14 @@
 """`apply` keeps the manual's promises, whatever has happened to the exchange before."""
 
 import json
+import shutil
 from random import Random
 
 import pytest
 from click.testing import CliRunner
 
 from quorumbook.cluster.cli.app import app
-from quorumbook.cluster.runtime.venue.clients import trade
+from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.node.domain.limits import Limit
 from tests.cluster.operations.deploy.reconciling.walks import run, running_model
 
@@ -105,6 +106,15 @@ def test_block_list_that_was_edited_by_hand_stays(exchange):
 
     assert "access.block_list was edited by hand" in finding(exchange)["found"]
     exchange.terminal("up", str(path), "--detach")
+    without_list = shutil.copy(exchange.data / "exchange.toml", exchange.folder / "copy.toml")
+    exchange.terminal("apply", str(without_list), "--yes")
+    (renamed := exchange.folder / "renamed.toml").write_text(
+        path.read_text().partition("[access]")[0]
+    )
+    assert "nothing was changed" in exchange.terminal("apply", str(renamed), "--yes", code=1)
+    assert "Is it access.block_list?" in exchange.terminal(
+        "apply", str(path), "--undo", "access.blocklist", code=2
+    )
     exchange.terminal("apply", str(path), "--yes", code=3)
     assert "192.0.2.2" in copy.read_text()
     exchange.terminal("apply", str(path), "--yes", "--undo", "access.block_list")
@@ -120,6 +130,22 @@ def test_rare_step_is_repaired(exchange, step):
 
     exchange.check_plan()
     exchange.apply(random)
+
+
+def test_other_maker_and_halted_market_stay(exchange):
+    exchange.file.rows = max(exchange.most_rows, 3)
+    exchange.apply(Random(1))
+    own = read(exchange.data, lambda client: client.queries.maker()).address
+    trade(exchange.data, lambda client: client.admin.set_maker(bytes(range(20))))
+    exchange.terminal("pause", "halted", "--market", "1")
+
+    left = exchange.terminal("apply", str(exchange.file.write(exchange.folder)), "--yes")["left"]
+
+    assert read(exchange.data, lambda client: client.queries.maker()).address == bytes(range(20))
+    assert "another wallet is named as the maker" in " ".join(left)
+    assert "kill switches of events or markets: 1" in " ".join(left)
+    trade(exchange.data, lambda client: client.admin.set_maker(own))
+    exchange.terminal("pause", "none", "--market", "1")
 
 
 def test_revoked_key_of_the_importer_stops_no_other_change(exchange):
