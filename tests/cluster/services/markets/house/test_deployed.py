@@ -22,7 +22,6 @@ from quorumbook.cluster.services.markets.sports.parlay_settings import SIGNED_FI
 from quorumbook.cluster.services.settlement.bound_vault import await_settled
 from quorumbook.node.domain.codes import Code
 from tests.cluster.services.markets.house.running_house import FILLED, answer_to
-from tests.cluster.services.markets.test_up_markets import started
 from tests.support.markets import USDC
 from tests.support.reference.bettors import add_bettors, broker_of
 from tests.support.reference.differences import Differences
@@ -140,10 +139,14 @@ def test_launched_house_keeps_its_limit_through_kills_apply_and_a_restore(
 
 
 def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> None:
-    with (
-        local_league(tmp_path, (0.5, 0.5), "cash = 700") as league,
-        started(tmp_path, league.file, play="acorns") as terminal,
-    ):
+    terminal = Terminal(tmp_path / "data")
+    with local_league(tmp_path, (0.5, 0.5), "cash = 700") as league, ExitStack() as ending:
+        ending.callback(terminal.invoke, ["down", "--data", str(terminal.data)])
+        # Beside a public file, [parlays] would have to be in that one.
+        options = ("--profile", "dev", "--base-port", str(free_base_port()))
+        terminal("up", "--play", "acorns", "--detach", *options)
+        terminal("config", "limit", "challenge_seconds", "20")
+        terminal("up", "--markets", str(league.file), "--detach")
         league.await_legs(history_address(terminal.data))
         account = terminal("account", "create", "alice", "--deposit", "50")["account"]
         assert clients.trade(terminal.data, lambda client: bet(client, account)) == FILLED
@@ -154,6 +157,10 @@ def test_play_exchange_gets_a_house_from_its_markets_file(tmp_path: Path) -> Non
             (["maker", "report"], "6.40"),
         ):
             assert shown in terminal.invoke([*words, "--data", str(terminal.data)]).output
+
+        terminal("risk", "house", "--most-open", "7")
+        terminal("up", "--detach")
+        assert terminal("risk", "house")["house"]["most_open"] == 7
 
         league.file.write_text(league.file.read_text().partition("[parlays]")[0])
         terminal("up", "--detach")
