@@ -221,7 +221,7 @@ CONSENSUS: Final = (
         "node/consensus/raft/raft_core.py",
         "        while self._SyncObj__raftLastApplied < self._SyncObj__raftCommitIndex:\n",
         "        while self._SyncObj__raftLastApplied < journal.last_index:\n",
-        breaks=("commit never goes back", "durable on a quorum"),
+        breaks=("commit never goes back", "durable on a quorum", "no node contradicts itself"),
     ),
     Mutant(
         "old-terms-commit-by-counting",

@@ -77,7 +77,12 @@ JOURNAL: Final = (
         "node/consensus/journal/journal.py",
         "self._segments[0].max_index < self._durable[0]:",
         "self._segments[0].max_index < self.last_index:",
-        breaks=("durable on a quorum", "promises are durable", "nodes start"),
+        breaks=(
+            "durable on a quorum",
+            "promises are durable",
+            "nodes start",
+            "no node contradicts itself",
+        ),
     ),
     Mutant(
         "checksums-not-checked",
@@ -104,7 +109,7 @@ JOURNAL: Final = (
         "        self.replica.guard._timing = __import__('dataclasses').replace(\n"
         "            self.replica.guard._timing, margin_bytes=0)\n"
         "        self.replica.snapshot_committed(index)\n",
-        breaks=("durable on a quorum", "nodes start"),
+        breaks=("durable on a quorum", "nodes start", "no node contradicts itself"),
         options=("--faults", "bounce,power-loss,restart,power-loss-everywhere"),
     ),
     Mutant(
@@ -156,7 +161,7 @@ JOURNAL: Final = (
         "node/consensus/journal/journal.py",
         "        self.synced_position = flush.position\n",
         "        self.synced_position = self.position\n",
-        breaks=("promises are durable",),
+        breaks=("promises are durable", "no node contradicts itself"),
     ),
     Mutant(
         "overwritten-entries-count-as-durable",
@@ -164,7 +169,7 @@ JOURNAL: Final = (
         "node/consensus/journal/journal.py",
         "        self.synced_index = min(self.synced_index, index)\n",
         "",
-        breaks=("promises are durable", "durable on a quorum"),
+        breaks=("promises are durable", "durable on a quorum", "no node contradicts itself"),
         options=("--faults", "isolate-leader,isolate,slow-disk,kill-leader,restart"),
     ),
 )

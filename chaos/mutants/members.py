@@ -11,7 +11,7 @@ MEMBERS: Final = (
         "node/consensus/raft/log_replication.py",
         "        return self._voters.others\n",
         "        return list(self._peers.values())\n",
-        breaks=("durable on a quorum",),
+        breaks=("durable on a quorum", "no node contradicts itself"),
         options=("--faults", "join"),
     ),
     Mutant(
@@ -20,7 +20,7 @@ MEMBERS: Final = (
         "node/consensus/raft/election.py",
         "        return self._voters.others\n",
         "        return list(self._voters._peers.values())\n",
-        breaks=("leaders are elected",),
+        breaks=("leaders are elected", "no node contradicts itself"),
         options=("--faults", "join,hand-over,transfer"),
     ),
     Mutant(
@@ -38,7 +38,7 @@ MEMBERS: Final = (
         "node/consensus/raft/member_changes.py",
         "        return self._history.newest_index <= self._core.commit_index\n",
         "        return True\n",
-        breaks=("one voter at a time",),
+        breaks=("one voter at a time", "no node contradicts itself"),
         options=("--faults", "resize,replace"),
     ),
     Mutant(
@@ -47,7 +47,7 @@ MEMBERS: Final = (
         "node/consensus/raft/member_history.py",
         "        if self.newest_index < index:\n",
         "        if index >= 0:\n",
-        breaks=("nodes count by their logs",),
+        breaks=("nodes count by their logs", "no node contradicts itself"),
         options=("--script", "lost-request"),
     ),
     Mutant(

@@ -36,7 +36,7 @@ TRANSPORT: Final = (
         "node/consensus/raft/peer_progress.py",
         "        self.in_flight.clear()\n        self.in_flight_bytes = 0\n",
         "        self.in_flight.clear()\n",
-        breaks=("everything ends",),
+        breaks=("everything ends", "no node contradicts itself"),
         options=("--faults", "reset,flap,one-way,slow-disk", "--seconds", "6"),
     ),
     Mutant(
@@ -81,7 +81,7 @@ TRANSPORT: Final = (
         "node/consensus/raft/log_matching.py",
         "            return False, wanted\n",
         "            return True, wanted\n",
-        breaks=("durable on a quorum", "everything ends"),
+        breaks=("durable on a quorum", "everything ends", "no node contradicts itself"),
         options=("--faults", "isolate-leader,bounce,kill-leader,restart,reset"),
     ),
     Mutant(
