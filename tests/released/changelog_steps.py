@@ -1,4 +1,4 @@
-"""Takes the changelog's step for the SDK's names of 0.1.0, as the users of stored programs must."""
+"""Takes the changelog's steps in the stored programs of 0.9.0, as their users must."""
 
 import re
 from pathlib import Path
@@ -16,8 +16,10 @@ _NEW_NAMES: Final = {
 """Those that the programs of 0.9.0 call. Its client package knows both names."""
 
 
-def rename_methods(programs: Path) -> None:
-    """Rewrite the calls in a folder of Python programs."""
+def take_changelog_steps(programs: Path) -> None:
+    """Replace the deleted methods and commands in a folder of programs."""
     call = re.compile(rf"\b({'|'.join(map(re.escape, _NEW_NAMES))})(?=\()")
     for file in programs.glob("*.py"):
         file.write_text(call.sub(lambda found: _NEW_NAMES[found[1]], file.read_text()))
+    for file in programs.glob("*.sh"):
+        file.write_text(file.read_text().replace(" market resolve ", " resolution propose "))
