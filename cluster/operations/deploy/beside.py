@@ -13,7 +13,7 @@ from quorumbook.cluster.operations.deploy.backups import change_store
 from quorumbook.cluster.operations.deploy.description import Description
 from quorumbook.cluster.operations.deploy.history import choose_database, require_database
 from quorumbook.cluster.operations.deploy.kinds import Kind
-from quorumbook.cluster.operations.deploy.limit_changes import follow_edits
+from quorumbook.cluster.operations.deploy.limit_changes import follow_edits, with_limits_of_log
 from quorumbook.cluster.operations.deploy.maker import require_possible_house
 from quorumbook.cluster.operations.deploy.markets import run_markets
 from quorumbook.cluster.operations.deploy.plan import processes_of_folder
@@ -51,6 +51,7 @@ from quorumbook.cluster.runtime.local.side_processes import found, lock_file, st
 from quorumbook.cluster.runtime.output.console import CURRENCY_FILE, print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.roles import protect_cluster
+from quorumbook.cluster.services.backups.restore_point import read_point
 from quorumbook.cluster.services.markets.file import MarketsFile, read_markets_file
 from quorumbook.cluster.services.markets.maker.funding import cash_needed
 from quorumbook.cluster.services.markets.programs import RECORD, remembered_file
@@ -71,6 +72,8 @@ class Beside:
     """A markets file that is named now, and must be accepted."""
     play: str | None
     """`start` sets it to the name that the exchange's play money has."""
+    adopts_limits: bool
+    """Whether `backup restore` has made the folder, so that only its log knows the limits."""
     failures: list[str] = field(default_factory=list)
     """Why programs do not run. The nodes serve without them."""
     _started: list[str] = field(default_factory=list)
@@ -97,7 +100,9 @@ class Beside:
             secret_addresses(root, file)
         if is_new or description.is_restored:  # Its log has the file's limits, or later ones.
             before = structs.replace(before, limits=file.limits)
-        return cls(description, before, file, named_files, markets, description.play)
+        has_file = bool(description.file) or (root / FILE).exists()
+        adopts = not has_file and read_point(root) is not None
+        return cls(description, before, file, named_files, markets, description.play, adopts)
 
     def check_settings(self, deployment: Deployment) -> None:
         """Raise DeploymentError if the web processes could not start with a new file."""
@@ -131,7 +136,10 @@ class Beside:
                 self.play = prepare_play(root, None) or None
         if self.play:  # Also after a restore, which brings back only the log.
             replace(root / CURRENCY_FILE, self.play.encode())
-        follow_edits(root, self.before, self.file)
+        if self.adopts_limits:
+            self.file = with_limits_of_log(root, self.file)
+        else:
+            follow_edits(root, self.before, self.file)
         self._end_others(deployment)
         planned = processes_of_folder(self._save(deployment))
         for kind in dict.fromkeys(process.kind for process in planned):

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from pathlib import Path
 
+from msgspec import structs
+
 from quorumbook.cluster.operations.deploy.settlement import default_limits_of
 from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.operations.reconcile.exchange_log import observe_log
@@ -11,8 +13,10 @@ from quorumbook.cluster.operations.reconcile.limits import limit_steps, limits_i
 from quorumbook.cluster.operations.reconcile.steps import SetLimit, Unknown
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.cluster.runtime.venue.roles import agree
 from quorumbook.cluster.services.markets.maker.wallet import maker_address
+from quorumbook.node.domain.limits import Limit
 
 
 def set_limits(root: Path, steps: Sequence[SetLimit]) -> None:
@@ -33,3 +37,12 @@ def follow_edits(root: Path, before: ExchangeFile, after: ExchangeFile) -> None:
     set_limits(root, [step for step in steps if not step.needs_consent])
     for step in (step for step in steps if step.needs_consent):
         print_lines(f"warning: {step.name} stays as it was set by hand", err=True)
+
+
+def with_limits_of_log(root: Path, file: ExchangeFile) -> ExchangeFile:
+    """Return a file that names the limits which the log has. Raises DeploymentError."""
+    found = read(root, lambda client: client.queries.status(linearizable=True)).limits
+    usual = limits_in(structs.replace(file, limits={}), default_limits_of(root))
+    limits = {limit.name.lower(): found[limit] for limit in Limit}
+    named = {name: value for name, value in limits.items() if value != usual[name]}
+    return structs.replace(file, limits=named)
