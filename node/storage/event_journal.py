@@ -66,7 +66,9 @@ class EventJournal:
     def _begin_chunk(self, last_index: int) -> _Chunk:
         """Give the archive the latest chunk, which ends at `last_index`, and return a new one."""
         if self.archive is not None:
-            self.archive.keep(self._archived_index, last_index, self._chunks[-1].entries)
+            # An empty chunk stays open, so the archive's thread must not share its list.
+            entries = self._chunks[-1].entries or []
+            self.archive.keep(self._archived_index, last_index, entries)
             self._archived_index = last_index
         if not self._chunks[-1].indexes:
             return self._chunks[-1]  # Only the newest chunk may be empty.

@@ -48,3 +48,13 @@ def align(journal: Journal, index: int, term: int) -> None:
         assert journal.base_index == journal.synced_index == index, "the new base is durable"
     assert journal.holds(index), "no entry is missing between the snapshot and the log"
     assert journal.term_at(index) == term, "the log continues the snapshot"
+
+
+def enter_last_term(journal: Journal) -> None:
+    """Record the term of the last entry, if it is later than the journal's own.
+
+    The core starts in that term. A lying leader can have sent such an entry, and earlier releases
+    installed a snapshot without entering its term.
+    """
+    if journal.last_term > journal.term:
+        journal.save_vote(journal.last_term, 0)

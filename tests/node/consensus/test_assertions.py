@@ -14,6 +14,7 @@ from quorumbook.cluster.runtime.local.deployment import Plan, create_deployment
 from quorumbook.node.consensus.errors import JournalDamageError, LogContradictionError
 from quorumbook.node.consensus.journal.journal import Journal
 from quorumbook.node.consensus.journal.journal_record import VOTE, Record
+from quorumbook.node.consensus.journal.log_alignment import enter_last_term
 from quorumbook.node.consensus.peers.peer_messages import (
     TAKING,
     ReadProbe,
@@ -85,6 +86,24 @@ def test_pass_stops_if_the_log_has_lost_a_committed_entry() -> None:
 
     with pytest.raises(AssertionError, match="committed entries are in the log"):
         harness.guard.advance()
+
+
+def test_node_enters_the_term_of_a_snapshot_that_it_installs() -> None:
+    harness = ready_leader()
+
+    harness.core.install(20, harness.core.term + 1)
+
+    assert (harness.core.is_leader, harness.journal.term) == (False, harness.journal.last_term)
+
+
+def test_journal_whose_last_entry_has_a_later_term_gets_that_term_at_the_start() -> None:
+    journal = Journal(Path("/journal"), files=SimulatedDisk(Random(1)))
+    journal.save_vote(5, 2)
+    journal.reset(20, 6)
+
+    enter_last_term(journal)
+
+    assert (journal.term, journal.vote) == (6, 0)
 
 
 def test_second_leader_of_a_term_is_reported() -> None:

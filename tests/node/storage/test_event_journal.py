@@ -125,3 +125,15 @@ def test_two_snapshots_without_an_event_between_them_stop_no_eviction(tmp_path: 
         assert journal.oldest_index > 3
         kept = [index for index, _events in journal.since(journal.oldest_index - 1)]
         assert kept == list(range(journal.oldest_index, 100))
+
+
+def test_archive_gets_no_events_of_later_entries_with_an_empty_block() -> None:
+    blocks = []
+    archive: Any = SimpleNamespace(keep=lambda *block: blocks.append(block))
+    journal = EventJournal(0, 4 << 10, archive=archive)
+    journal.append(1, b"")
+    journal.snapshot_begun()
+
+    journal.append(2, event(PRIVATE, 1, 1, 1))  # The archive's thread may not have run yet.
+
+    assert blocks == [(0, 1, [])]
