@@ -16,7 +16,7 @@ from quorumbook.client.history.schema import PARTITIONED
 from quorumbook.client.history.sqlite import SqliteDatabase
 from quorumbook.cluster.runtime.catalogue import migrations, name_changes
 from quorumbook.cluster.services.backups.web_tables import PICTURES
-from quorumbook.cluster.services.history import binding
+from quorumbook.cluster.services.history import binding, retention
 from quorumbook.cluster.services.history.partitions import Partitions
 
 _CHANGE_LOG: Final = "web_changes"
@@ -43,10 +43,10 @@ def save_database(source: Database, file: Path) -> list[str]:
     if isinstance(source, SqliteDatabase):
         source.copy_to(file)  # So only the copy is migrated.
         with closing(_open(file)) as copy:
-            return _unknown_tables(copy)
+            return unknown_tables(copy)
     with closing(_open(file)) as copy:
         _copy(source, copy)
-    return _unknown_tables(source)
+    return unknown_tables(source)
 
 
 def load_database(file: Path, target: Database) -> None:
@@ -63,9 +63,10 @@ def _open(file: Path) -> Database:
 
 def _create_tables(database: Database) -> None:
     migrations.migrate(database)
-    with database.transaction() as transaction:
-        name_changes.create_table(transaction)
     binding.create_tables(database)
+    with database.transaction() as transaction:  # No migration has these: their first use does.
+        name_changes.create_table(transaction)
+        retention.create_purchases_table(transaction)
 
 
 def _tables_in(transaction: Transaction) -> dict[str, list[str]]:
@@ -87,7 +88,8 @@ def _known_tables() -> dict[str, list[str]]:
         return _tables_in(transaction)
 
 
-def _unknown_tables(database: Database) -> list[str]:
+def unknown_tables(database: Database) -> list[str]:
+    """Return the tables with rows that a copy leaves out. It only reads the database."""
     known = _known_tables()
     with database.transaction(read_only=True) as transaction:
         names = sorted(_tables_in(transaction).keys() - known.keys())

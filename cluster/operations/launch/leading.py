@@ -272,6 +272,11 @@ class _Leading:
                 known = self._last_seen if saved.is_done else self._old
                 review.check_proposal(saved.agreement, known)
             return saved
+        if not saved.is_done and was.is_move:  # The old nodes are retired, so it cannot begin anew.
+            raise RefusedError(
+                "the move has begun with other files or options. Undo your edits, and finish it "
+                "with the same command. Then make your changes with `quorumbook apply`"
+            )
         if not saved.is_done:
             raise RefusedError(
                 f"{was.title} has begun with other files or options. Repeat it with those, or add "

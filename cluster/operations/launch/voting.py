@@ -19,7 +19,7 @@ from quorumbook.cluster.operations.releases.quorum import LEAST
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.venue.clients import read, trade
-from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, missing_votes
+from quorumbook.cluster.runtime.venue.maker_votes import RATE_FACTOR, missing_votes, routine_votes
 from quorumbook.cluster.runtime.venue.play_money import mark
 from quorumbook.cluster.runtime.venue.trading_rules import OLDEST_RULES, switch_rules
 from quorumbook.contracts.addresses import parse_address
@@ -93,7 +93,11 @@ class Voting:
     async def _for_maker(self, client: Client) -> _Commands:
         if not (wallet := self._agreement.maker):
             return {}
-        votes = await missing_votes(client, wallet, self._file.open_parlays, keeps_limit=True)
+        most = self._file.open_parlays
+        if self._proposal.is_move:  # The log has all that the operator has decided in an emergency.
+            votes = await routine_votes(client, wallet, most, keeps_limit=True, keeps_rate=True)
+        else:
+            votes = await missing_votes(client, wallet, most, keeps_limit=True)
         return {one.name: partial(one.send, client) for one in votes}
 
     async def _launch_play(self, client: Client) -> str:

@@ -141,12 +141,17 @@ def _purchase_rows(
         yield from ((account, place, *row) for place, row in enumerate(own))
 
 
-def _keep_purchases(transaction: Transaction, rows: list[tuple[int, ...]]) -> None:
+def create_purchases_table(transaction: Transaction) -> None:
+    """Create the table for the purchases that a removal keeps, unless it exists."""
     if not transaction.has_table(CARRIED_PURCHASES):
         columns = ", ".join(f"{name} BIGINT NOT NULL" for name in _PURCHASE_COLUMNS)
         transaction.execute(
             f"CREATE TABLE {CARRIED_PURCHASES} ({columns}, PRIMARY KEY (account, place))"
         )
+
+
+def _keep_purchases(transaction: Transaction, rows: list[tuple[int, ...]]) -> None:
+    create_purchases_table(transaction)
     transaction.execute(f"DELETE FROM {CARRIED_PURCHASES}")  # noqa: S608
     transaction.insert(CARRIED_PURCHASES, _PURCHASE_COLUMNS, rows)
 

@@ -9,7 +9,9 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
+from quorumbook.client.history.statements import CARRIED_PURCHASES
 from quorumbook.cluster.operations.database_copy import load_database, save_database
+from quorumbook.cluster.services.history.retention import create_purchases_table
 from tests.cluster.services.history.conftest import postgresql
 from tests.released.installed import unpack
 from tests.released.release import upgraded_release
@@ -108,6 +110,21 @@ def test_second_attempt_replaces_what_the_first_has_loaded(
     copy(play, tmp_path / "second.db", target)
 
     assert content(target, play) == content(play, play)
+
+
+def test_purchases_that_a_removal_has_kept_arrive(
+    play: Path, postgresql: PostgresqlServer, target: str, tmp_path: Path
+) -> None:
+    purchase = (3, 0, 1, 1, 10, 4_000, 7)
+    with closing(open_database(play)) as database, database.transaction() as rows:
+        create_purchases_table(rows)
+        rows.execute(f"INSERT INTO {CARRIED_PURCHASES} VALUES {purchase}")  # noqa: S608
+    second = postgresql.create_database("moved_twice")
+
+    assert copy(play, tmp_path / "first.db", target) == []
+    assert copy(target, tmp_path / "second.db", second) == []
+
+    assert content(second, play)[CARRIED_PURCHASES] == Counter([purchase])
 
 
 def test_unknown_table_is_named_if_it_has_rows(play: Path, target: str, tmp_path: Path) -> None:

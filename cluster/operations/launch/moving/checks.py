@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from quorumbook.client.history.database import POSTGRESQL, open_database
 from quorumbook.client.history.log_marks import check_cluster, read_mark
+from quorumbook.cluster.operations.database_copy import unknown_tables
 from quorumbook.cluster.operations.deploy.kinds import Kind, traits_of
 from quorumbook.cluster.operations.deploy.plan import processes_of_folder
 from quorumbook.cluster.operations.deploy.programs import MAKER, PAYER, WEBHOOKS
@@ -156,6 +157,10 @@ def losses_of(file: ExchangeFile, old: Path) -> Iterator[str]:
         )
     if others := [name for name in _domains_of(old) if name != urlsplit(file.url).hostname]:
         yield f"a launch has one domain, so passkeys from {', '.join(others)} will stop working"
+    with closing(open_database(old_folder.database_of(old), create=False)) as database:
+        unknown = unknown_tables(database)
+    if unknown:
+        yield f"these tables are unknown, so their rows stay behind: {', '.join(unknown)}"
     removed = old / "accepted-markets/removed.json"
     if removed.exists() and json.loads(removed.read_bytes()):
         yield (

@@ -21,11 +21,12 @@ from quorumbook.cluster.operations.deploy.autostart import pause_autostart
 from quorumbook.cluster.operations.launch import operator_folder, proposing
 from quorumbook.cluster.operations.launch.changes.stores import store_of
 from quorumbook.cluster.operations.launch.letters import saved_progress
-from quorumbook.cluster.operations.launch.machine import HOST, Machine
+from quorumbook.cluster.operations.launch.machine import ALERTMANAGER, HOST, Machine
 from quorumbook.cluster.operations.launch.machine_keys import file_in_safe
 from quorumbook.cluster.operations.launch.messages import Agreement, Proposal, decode, encode
 from quorumbook.cluster.operations.launch.moving import checks, old_folder
 from quorumbook.cluster.operations.launch.moving.last_backup import save_exchange
+from quorumbook.cluster.operations.launch.moving.variables import require_variables
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.restored_data import open_backups
 from quorumbook.cluster.operations.launch.safes import (
@@ -175,14 +176,17 @@ class Move:
         )
         safe = Safe({PUBLIC_FILE: former.text.encode(), AGREEMENT: encode(Agreement(former))}, old)
         former = structs.replace(former, markets=proposing.markets_beside(path, file, safe))
-        ((host, needs),) = needs_of(structs.replace(former, text=text)).items()
+        proposed = structs.replace(former, text=text)
+        ((host, needs),) = needs_of(proposed).items()
         copies = {paths_in(before)[name]: content for name, content in former.files.items()}
         mistakes = [*mistakes_in_files(file, read_named_files(path.parent, file, copies))]
         if mistakes := [*mistakes, *checks.missing_programs(needs, old, before)]:
             raise mistakes_error(read_text(path), str(path), mistakes)
         checks.require_web_keys(needs, old)
         person.check_release(file.release)
-        self._machine.check(host, needs.parts)
+        sends_alerts = bool(file.receivers) and needs.runs("prometheus")
+        self._machine.check(host, needs.parts + [ALERTMANAGER] * sends_alerts)
+        require_variables(proposed, needs, old, person)
         proposing.bucket_access(file.backups, self._operator)
         if losses := list(checks.losses_of(file, old)):
             for loss in losses:

@@ -9,18 +9,34 @@ from pathlib import Path
 import pytest
 
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.operations.launch import operator_folder
+from quorumbook.cluster.operations.launch.key_lists import OLD_KEYS
+from quorumbook.cluster.operations.launch.leading import Request, plan_of
+from quorumbook.cluster.operations.launch.letters import Progress
 from quorumbook.cluster.operations.launch.machine import Machine
+from quorumbook.cluster.operations.launch.messages import (
+    Agreement,
+    MachineKeys,
+    Proposal,
+    Restore,
+    encode,
+)
 from quorumbook.cluster.operations.launch.moving import old_folder
 from quorumbook.cluster.operations.launch.moving.last_backup import save_exchange
 from quorumbook.cluster.operations.launch.moving.steps import Move
 from quorumbook.cluster.operations.launch.people import Operator, Person
 from quorumbook.cluster.operations.launch.restored_data import confirmed_point, open_backups
+from quorumbook.cluster.operations.launch.safes import write_files
+from quorumbook.cluster.operations.launch.voting import Voting
+from quorumbook.cluster.operations.machines import roles
 from quorumbook.cluster.runtime.local.deployment import node_folders, open_deployment
 from quorumbook.cluster.runtime.local.processes import await_stopped, stop_all
 from quorumbook.cluster.runtime.local.settings_files import write_settings
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.clients import read
+from quorumbook.cluster.runtime.venue.clients import read, trade
 from quorumbook.cluster.services.backups.backup_key import BackupKey
+from quorumbook.cluster.services.backups.restore_point import RestorePoint
+from quorumbook.cluster.services.markets.programs import RECORD, record_of
 from tests.released.installed import unpack_cluster
 from tests.released.release import upgraded_release
 from tests.released.web.databases import empty_postgresql
@@ -52,7 +68,8 @@ class Founder:
         for name in ("etc/caddy", "etc/postgresql", "etc/prometheus", "var/lib/quorumbook"):
             (self.machine.root / name).mkdir(parents=True)
         self.shown: list[str] = []
-        self.person = Person({}, self.shown.append, self._end_checks, folder)
+        self.variables: dict[str, str] = {}
+        self.person = Person(self.variables, self.shown.append, self._end_checks, folder)
 
     def _end_checks(self) -> str:
         raise CheckedError
@@ -88,6 +105,16 @@ def saved_index(old: Path, folder: Path) -> int:
     store = open_backups(str(folder / "store"), BackupKey.new(encrypts=True).line, {})
     save_exchange(open_deployment(old), store, scratch, person)
     return confirmed_point(store, None, scratch, person).log_index
+
+
+def restoring(text: str, *, is_move: bool, maker: bytes = b"") -> Agreement:
+    """Return the agreement on a move, or on a restore, of the exchange with a public file."""
+    point = RestorePoint("", "", 1, 1, 0, 1, "", "", "", is_halted=not is_move)
+    store, key = "/var/backups/quorumbook/1", "ab" * 32
+    proposal = Proposal(
+        "20270101-00", "founder", text, {}, b"", b"", store, key, restore=Restore(store, b"", point)
+    )
+    return Agreement(proposal, {"127.0.0.1": MachineKeys(key, {"maker-wallet": maker.hex()})})
 
 
 def test_copy_of_the_folders_file_passes_without_a_question(founder: Founder) -> None:
@@ -176,6 +203,88 @@ def test_founder_is_asked_about_what_the_launch_would_lack(founder: Founder) -> 
     assert "web.toml: site.name." in settings
     assert "passkeys from www.play.example will stop working" in domains
     assert question == "Move without that?"
+
+
+def test_founder_is_asked_about_an_unknown_table_before_the_stop(founder: Founder) -> None:
+    database = open_database(founder.old / "history/history.db")
+    with closing(database), database.transaction() as rows:
+        rows.execute("CREATE TABLE web_notes AS SELECT 1 AS number")
+
+    with pytest.raises(CheckedError):
+        founder.move()
+
+    loss, question = founder.shown
+    assert loss.endswith("their rows stay behind: web_notes")
+    assert question == "Move without that?"
+
+
+def test_variable_of_a_source_is_needed_before_the_stop(founder: Founder) -> None:
+    markets = founder.old / "accepted-markets/markets.toml"
+    markets.write_text(markets.read_text().replace("{ids}", "{ids}&key={QUORUMBOOK_FEED_GOALS}"))
+    (founder.old / RECORD).write_bytes(record_of(Path("football.toml"), markets))
+
+    founder.expect_refusal("need these variables: QUORUMBOOK_FEED_GOALS.*old/autostart/variables")
+    founder.variables["QUORUMBOOK_FEED_GOALS"] = "two$words"
+    founder.expect_refusal("QUORUMBOOK_FEED_GOALS cannot contain")
+    founder.variables["QUORUMBOOK_FEED_GOALS"] = "token"
+    with pytest.raises(CheckedError):
+        founder.move()
+
+
+def test_address_of_a_webhook_is_needed_before_the_stop(founder: Founder) -> None:
+    founder.edit("[hosts]", '[webhooks.receivers.chat]\nurl = "WEBHOOK_CHAT"\n[hosts]')
+
+    founder.expect_refusal("set WEBHOOK_CHAT .*old/webhooks/webhooks.toml")
+    founder.variables["WEBHOOK_CHAT"] = "http://chat.example/secret"
+    founder.expect_refusal("set WEBHOOK_CHAT on this machine")
+    founder.variables["WEBHOOK_CHAT"] = "https://chat.example/secret"
+    with pytest.raises(CheckedError):
+        founder.move()
+
+
+def test_alerts_need_their_package_and_variable_before_the_stop(founder: Founder) -> None:
+    founder.edit("[hosts]", '[alerts]\npager = "ALERT_PAGER"\n[hosts]')
+
+    founder.expect_refusal("apt install prometheus-alertmanager")
+    write_files(founder.machine.root, {"etc/default/prometheus-alertmanager": b""})
+    founder.expect_refusal("ALERT_PAGER")
+
+
+@pytest.mark.parametrize(
+    ("is_move", "advice"), [(True, "Undo your edits.*`quorumbook apply`$"), (False, "add --anew")]
+)
+def test_file_that_was_edited_midway_gets_advice_that_works(
+    founder: Founder, is_move: bool, advice: str
+) -> None:
+    founder.edit('markets = "old/accepted-markets/markets.toml"', "")
+    write_files(founder.data, {"operator.key": (founder.old / "operator.key").read_bytes()})
+    begun = restoring(operator_folder.completed_text(founder.file, founder.data), is_move=is_move)
+    write_files(founder.data, {operator_folder.PROGRESS: encode(Progress(begun, {}, {}))})
+    founder.edit("[hosts]", '[site]\nname = "Acme"\n[hosts]')
+
+    with pytest.raises(DeploymentError, match=advice):
+        plan_of(founder.file, Operator(founder.data, founder.person, str), Request())
+
+
+def test_move_keeps_the_maker_that_the_operator_has_named(founder: Founder, tmp_path: Path) -> None:
+    stolen, named = b"\1" * 20, b"\2" * 20
+    write_files(founder.data, {"operator.key": (founder.old / "operator.key").read_bytes()})
+    text = operator_folder.completed_text(founder.file, founder.data)
+    with play_exchange(tmp_path) as exchange:
+        data = exchange.terminal.data
+        write_files(data, {roles.FILE: b"", OLD_KEYS: b""})
+        trade(data, lambda client: client.admin.set_maker(named))
+
+        def vote(*, is_move: bool) -> str:
+            agreement = restoring(text, is_move=is_move, maker=stolen)
+            return Voting(Operator(data, founder.person, str), agreement, is_first=True).step()
+
+        assert vote(is_move=True) == ""
+        assert read(data, lambda client: client.queries.maker()).address == named
+        assert not read(data, lambda client: client.queries.rate_factors())
+
+        vote(is_move=False)  # A restore names its maker, whose wallet may be new.
+        assert read(data, lambda client: client.queries.maker()).address == stolen
 
 
 def test_setting_that_the_file_has_too_needs_no_question(founder: Founder) -> None:
