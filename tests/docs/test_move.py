@@ -149,7 +149,7 @@ def join_with_a_bot(community: Community) -> None:
 def copy_file(community: Community, keys: str = KEYS.replace("play.", "trade.")) -> None:
     file = community.team.home(SERVER) / "exchange.toml"
     community.team.type(SERVER, COPY)
-    file.write_text(keys + re.sub(r"(?m)^url = .*\n", "", file.read_text()))
+    file.write_text(keys + re.sub(r"(?m)^(url|backups) = .*\n", "", file.read_text()))
 
 
 @step

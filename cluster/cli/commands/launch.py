@@ -102,8 +102,9 @@ def _move(file: Path, old: Path, operator: Operator, certificate: Path | None) -
         except BaseException:
             if move.can_go_back:
                 print_lines(
-                    "The move is unfinished. Repeat this command. Until then, this starts the old "
-                    f"exchange: quorumbook up --detach --data {old}",
+                    "The move is unfinished. Repeat this command. Until then, the old exchange's "
+                    "user can start it, with the old installation: "
+                    f"quorumbook up --detach --data {old}",
                     err=True,
                 )
             raise
