@@ -183,7 +183,9 @@ def annotation_texts(annotated: Callable[..., object]) -> dict[str, str]:
     of a named tuple's field has the name of a module, which is left out.
     """
     texts = get_annotations(annotated, format=Format.STRING)
-    return {name: re.sub(r"\w+\.", "", text) for name, text in texts.items() if name != "return"}
+    return {
+        name: re.sub(r"\w{1,64}\.", "", text) for name, text in texts.items() if name != "return"
+    }
 
 
 def _rules_of_method(method: Callable[..., object]) -> dict[str, Rule]:

@@ -62,7 +62,7 @@ def test_page_is_built_and_opened_in_a_browser() -> None:
 
 
 def test_test_in_another_folder_runs_if_it_imports_the_changed_module() -> None:
-    assert "tests/packaging/test_names.py" in chosen("test", "client/blocking.py")
+    assert "tests/docs/test_first_bot.py" in chosen("test", "client/local_cluster.py")
 
 
 def test_changed_test_runs_although_make_test_leaves_it_out() -> None:
