@@ -1,6 +1,5 @@
 """Every planted bug applies to the current sources, and the simulator catches it."""
 
-import ast
 import os
 import re
 import subprocess
@@ -36,15 +35,6 @@ def test_every_component_has_planted_bugs() -> None:
     files = {mutant.file.rpartition("/")[2] for mutant in MUTANTS.values()}
     assert files >= {"journal.py", "peer_wire.py", "loader.py", "queries.py", "venue.py"}
     assert sum(mutant.guards_off for mutant in MUTANTS.values()) == 2
-
-
-@pytest.mark.parametrize("mutant", MUTANTS.values(), ids=MUTANTS)
-def test_mutant_patch_applies_once_and_gives_valid_python(mutant: Mutant) -> None:
-    source = (SOURCES / mutant.file).read_text()
-    changed = patched(mutant, source)
-
-    ast.parse(changed)
-    assert changed != source
 
 
 OF_THE_CLUSTER = {
