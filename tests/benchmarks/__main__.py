@@ -21,6 +21,7 @@ PARTS: Final = {
     "failover": ("failover", "the pause after a leader is killed or falls silent"),
     "web": ("web", "REST orders, bets and the web client, beside etcd's JSON gateway"),
     "recorder": ("recorder", "how fast the recorder catches up"),
+    "webhooks": ("webhooks", "how many fills a second one receiver gets"),
     "final": ("final.loads", "thousands of logged-in pages"),
     "crowd": ("crowd.joints", "visitors and viewers among a million wallets"),
     "routes": ("routes.probing", "the requests that hold the web's event loop longest"),

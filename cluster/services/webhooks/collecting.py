@@ -11,7 +11,7 @@ from quorumbook.client.history.log_marks import LogMark
 from quorumbook.client.history.source import require_readable
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.webhooks import finality, notices, queues, recorded_log
-from quorumbook.cluster.services.webhooks.notices import Notice
+from quorumbook.cluster.services.webhooks.notice import Notice
 from quorumbook.cluster.services.webhooks.settings import WebhookSettings
 
 _KINDS: Final = notices.KINDS | finality.KINDS

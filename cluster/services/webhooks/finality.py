@@ -9,7 +9,7 @@ from typing import Final
 
 from quorumbook.client.event_types.vault_events import BatchCut, BatchesSettled
 from quorumbook.client.history.database import Transaction
-from quorumbook.cluster.services.webhooks.notices import Notice
+from quorumbook.cluster.services.webhooks.notice import Notice
 from quorumbook.cluster.services.webhooks.queues import KEPT
 from quorumbook.cluster.services.webhooks.recorded_log import Logged
 from quorumbook.cluster.services.webhooks.settings import Topic

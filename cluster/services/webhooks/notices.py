@@ -1,29 +1,25 @@
 """Turns events of the log into those of the webhooks, with titles and wallets instead of codes."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
-from quorumbook.client.event_types.private_events import Deposited, OrderFilled, WithdrawalChanged
+from quorumbook.client.event_types.private_events import Deposited, WithdrawalChanged
 from quorumbook.client.event_types.public_events import MarketStateChanged
 from quorumbook.client.event_types.vault_events import InboxConsumed
 from quorumbook.client.event_types.venue_events import AccountOpened
 from quorumbook.client.history.database import Transaction
-from quorumbook.client.history.log_marks import LogMark
-from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.services.web.users.support.titles import read_titles
 from quorumbook.cluster.services.web.users.support.users import users_of
-from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.cluster.services.web.views.amounts import money_text, price_text
+from quorumbook.cluster.services.webhooks import trades
+from quorumbook.cluster.services.webhooks.notice import Notice
 from quorumbook.cluster.services.webhooks.recorded_log import Logged
 from quorumbook.cluster.services.webhooks.settings import Topic, WebhookSettings
-from quorumbook.config.json_text import encode_json
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.events import EventType
 from quorumbook.node.domain.terms import (
     FIRST_PARLAY,
     EntryKind,
-    Intent,
-    Liquidity,
     MarketState,
     WithdrawalState,
 )
@@ -33,6 +29,7 @@ KINDS: Final = frozenset(
     {
         *(EventType.ACCOUNT_OPENED, EventType.MARKET_STATE, EventType.ORDER_FILLED),
         *(EventType.DEPOSITED, EventType.WITHDRAWAL, EventType.INBOX_CONSUMED),
+        *(EventType.FEE_RECEIVED, EventType.REDEEMED),
     }
 )
 """The events of the log that `notices_of` needs."""
@@ -44,29 +41,6 @@ _WITHDRAWALS: Final[dict[int, Topic]] = {
 _RESULTS: Final = {PRICE_SCALE: "yes", 0: "no"}
 
 
-class Notice(NamedTuple):
-    """One event of the webhooks."""
-
-    mark: LogMark
-    """The event of the log that has caused it."""
-    type: str
-    data: dict[str, Any]
-    part: int = 0
-    """Tells apart several with the same cause."""
-
-    @property
-    def id(self) -> str:
-        """A restored cluster uses log indexes again, but never with the same time."""
-        _, log_index, ordinal, stamp_ns = self.mark
-        return f"evt_{stamp_ns}_{log_index}_{ordinal}_{self.part}"
-
-    @property
-    def body(self) -> bytes:
-        """The JSON that is sent."""
-        timestamp = at_text(self.mark.stamp_ns)
-        return encode_json({"type": self.type, "timestamp": timestamp, "data": self.data})
-
-
 def notices_of(
     transaction: Transaction, events: Sequence[Logged], settings: WebhookSettings
 ) -> list[Notice]:
@@ -75,10 +49,14 @@ def notices_of(
         *_markets(transaction, events),
         *_new_users(transaction, events),
         *_transfers(events, settings),
-        *_large_fills(events, settings.large_fill * LOTS_PER_SHARE),
+        *trades.large_fills(events, settings.large_fill * LOTS_PER_SHARE),
     ]
+    # There are many of these, so they cost nothing unless a receiver asks for them.
+    for topic, find in ((Topic.FILL, trades.fills), (Topic.POSITION_PAID, trades.payouts)):
+        if any(topic in receiver.events for receiver in settings.receivers.values()):
+            notices += find(events)
     _name_users(transaction, [notice.data for notice in notices if "user" in notice.data])
-    _name_markets(transaction, [notice.data for notice in notices if "market" in notice.data])
+    _name_markets(transaction, [notice.data for notice in notices if notice.data.get("market")])
     return notices
 
 
@@ -122,33 +100,6 @@ def _transfers(events: Sequence[Logged], settings: WebhookSettings) -> Iterator[
             is_final = event.cursor not in inbox or settings.deposits == "final"
             data |= {"deposit": event.cursor, "is_final": is_final}
             yield Notice(mark, Topic.DEPOSIT_CREDITED, data)
-
-
-def _large_fills(events: Sequence[Logged], least_lots: int) -> Iterator[Notice]:
-    """Add up an order's fills in one entry: a large order usually meets several small ones."""
-    orders: dict[tuple[int, int], list[tuple[LogMark, OrderFilled]]] = defaultdict(list)
-    for mark, event in events:
-        if not isinstance(event, OrderFilled) or event.market >= FIRST_PARLAY:
-            continue
-        if event.liquidity != Liquidity.MAKER:
-            orders[mark.log_index, event.order_id].append((mark, event))
-    for fills in orders.values():
-        if (lots := sum(fill.lots for _, fill in fills)) >= least_lots:
-            mark, last = fills[-1]
-            amount = sum(fill.lots * fill.price for _, fill in fills)
-            action, outcome = Intent(last.intent).name.lower().split("_")
-            data = {
-                "user": last.header.stream,
-                "market": last.market,
-                "order": str(last.order_id),
-                "action": action,
-                "outcome": outcome,
-                "shares": shares_text(lots),
-                "average_price": price_text(round(amount / lots)),
-                "amount": money_text(amount),
-                "fee": money_text(sum(fill.fee for _, fill in fills)),
-            }
-            yield Notice(mark, Topic.LARGE_FILL, data)
 
 
 def _name_users(transaction: Transaction, subjects: Sequence[dict[str, Any]]) -> None:

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from quorumbook.client.history.database import Database, Transaction, open_database
 from quorumbook.client.history.log_marks import LogMark
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.services.webhooks.notices import Notice
+from quorumbook.cluster.services.webhooks.notice import Notice
 
 FILE: Final = "queues.db"
 SCHEMA: Final = "webhooks"

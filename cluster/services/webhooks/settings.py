@@ -52,6 +52,11 @@ class Topic(StrEnum):
     WITHDRAWAL_REJECTED = "withdrawal.rejected"
     WITHDRAWAL_RETURNED = "withdrawal.returned"
     LARGE_FILL = "fill.large"
+    FILL = "fill"
+    POSITION_PAID = "position.paid"
+
+
+_USUAL_TOPICS: Final = frozenset(Topic) - {Topic.FILL, Topic.POSITION_PAID}
 
 
 class Receiver(Struct, frozen=True, forbid_unknown_fields=True):
@@ -60,8 +65,8 @@ class Receiver(Struct, frozen=True, forbid_unknown_fields=True):
     url: str
     """Where the events are posted, or a variable such as `WEBHOOK_BACKEND` that has a secret
     address. Required."""
-    events: Annotated[frozenset[Topic], Meta(min_length=1)] = frozenset(Topic)
-    """The types of events that it gets. By default, it gets all."""
+    events: Annotated[frozenset[Topic], Meta(min_length=1)] = _USUAL_TOPICS
+    """The types of events that it gets. By default, it gets all but `fill` and `position.paid`."""
     secret_version: Annotated[int, Meta(ge=1)] = 1
     """Raise it to get a new secret. The previous one also signs."""
 
