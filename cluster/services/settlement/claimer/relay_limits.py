@@ -1,5 +1,11 @@
-"""How many payments the relayer has sent today and for whom, in a file that survives a crash."""
+"""How many payments the relayer has sent today and for whom, in files that survive a crash.
 
+A payment adds a line to a journal, so that it costs the same however many came before it. The
+counts themselves are written again whenever the journal has grown as large as they are.
+"""
+
+import os
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -33,20 +39,34 @@ class _Saved(msgspec.Struct, forbid_unknown_fields=True):
     """The ends of authorizations that a chain node may have got, by digest."""
 
 
+class _Payment(msgspec.Struct, array_like=True):
+    digest: str
+    wallet: str
+    network: str
+    ends: int
+    day: int
+
+
 class RelayCounts:
     """Counts a payment before it is sent, whatever becomes of it. One thread writes."""
 
     def __init__(self, file: Path, limits: Limits) -> None:
         """Raise DeploymentError if the file is damaged."""
         self._file: Final = file
+        self._journal: Final = file.with_name(file.name + ".journal")
+        self._lines_left = 0
+        """The first payment begins a new journal: a crash may have left half a line."""
         self.limits: Final = limits
+        self._saved = _Saved()
         try:
-            self._saved = msgspec.json.decode(file.read_bytes(), type=_Saved)
-        except FileNotFoundError:
-            self._saved = _Saved()
+            with suppress(FileNotFoundError):
+                self._saved = msgspec.json.decode(file.read_bytes(), type=_Saved)
+                for line in self._journal.read_bytes().split(b"\n")[:-1]:
+                    self._count(msgspec.json.decode(line, type=_Payment))
         except msgspec.DecodeError as error:
             raise DeploymentError(
-                f"{file} is damaged ({error}). Delete it to begin today's counts again"
+                f"{file} is damaged, or its journal ({error}). "
+                "Delete it to begin today's counts again"
             ) from error
 
     def obstacle(self, wallet: bytes, network: str, now: float) -> Obstacle | None:
@@ -69,11 +89,29 @@ class RelayCounts:
         """Count a payment, unless it is counted."""
         if self.was_sent(digest):
             return
-        saved, day = self._saved, int(now // DAY_SECONDS)
-        if day > saved.day:
-            saved.day, saved.wallets, saved.networks = day, {}, {}
-        saved.wallets[wallet.hex()] = saved.wallets.get(wallet.hex(), 0) + 1
-        saved.networks[network] = saved.networks.get(network, 0) + 1
-        recent = {name: end for name, end in saved.sent.items() if end + _KEPT_SECONDS > now}
-        saved.sent = recent | {digest.hex(): ends}
+        saved = self._saved
+        payment = _Payment(digest.hex(), wallet.hex(), network, ends, int(now // DAY_SECONDS))
+        # After a failed write, the next payment writes everything again.
+        lines_left, self._lines_left = self._lines_left if payment.day <= saved.day else 0, 0
+        self._count(payment)
+        if lines_left:
+            with self._journal.open("ab") as journal:
+                journal.write(msgspec.json.encode(payment) + b"\n")
+                journal.flush()
+                os.fsync(journal.fileno())
+            self._lines_left = lines_left - 1
+            return
+        saved.sent = {name: end for name, end in saved.sent.items() if end + _KEPT_SECONDS > now}
         replace(self._file, msgspec.json.encode(saved))
+        replace(self._journal, b"")
+        self._lines_left = len(saved.wallets)
+
+    def _count(self, payment: _Payment) -> None:
+        saved = self._saved
+        if payment.digest in saved.sent:
+            return
+        if payment.day > saved.day:
+            saved.day, saved.wallets, saved.networks = payment.day, {}, {}
+        saved.wallets[payment.wallet] = saved.wallets.get(payment.wallet, 0) + 1
+        saved.networks[payment.network] = saved.networks.get(payment.network, 0) + 1
+        saved.sent[payment.digest] = payment.ends

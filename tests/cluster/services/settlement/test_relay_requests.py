@@ -55,6 +55,24 @@ def test_counts_begin_again_at_midnight_and_not_when_the_clock_is_set_back(tmp_p
     assert [counts.was_sent(one) for one in (b"1", b"3")] == [False, True]
 
 
+def test_counts_survive_a_crash_and_are_not_written_whole_for_each_payment(tmp_path: Path) -> None:
+    file, limits, now = tmp_path / "counts", Limits(1, 1, 41), 9 * DAY_SECONDS
+    counts, versions = RelayCounts(file, limits), set()
+    for number in range(40):
+        counts.add(bytes([number]), bytes([number]), "home", now + 600, now)
+        versions.add(file.read_bytes())
+    assert len(versions) <= 6
+    with (tmp_path / "counts.journal").open("ab") as journal:
+        journal.write(b'["half a li')
+
+    counts = RelayCounts(file, limits)
+    assert all(counts.was_sent(bytes([number])) for number in range(40))
+    assert counts.obstacle(bytes([39]), "work", now) is not None
+    assert counts.obstacle(b"new", "home", now) is None
+    counts.add(b"last", b"last", "home", now + 600, now)
+    assert RelayCounts(file, limits).obstacle(b"new", "home", now) is not None
+
+
 def test_damaged_counts_stop_the_start(tmp_path: Path) -> None:
     (tmp_path / "counts").write_text("{")
     with pytest.raises(DeploymentError, match="is damaged"):
