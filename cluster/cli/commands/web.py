@@ -104,6 +104,44 @@ def login(*, url: str, data: Path, as_json: bool) -> None:
         print_lines(address)
 
 
+@command.command("backend", short_help="make the token of your own backend")
+@click.argument("name")
+@click.option(
+    "--token-file",
+    type=click.Path(dir_okay=False, path_type=Path),
+    required=True,
+    help="Where to write the token. A file that has one is kept.",
+)
+@json_option
+def backend(*, name: str, token_file: Path, as_json: bool) -> None:
+    """Write a backend's secret token, and print the lines that name it in the exchange's file.
+
+    A backend has large quotas, and says where each of its users is. Run this on its server: it
+    needs no exchange. The token works after `quorumbook apply`.
+
+    Example: quorumbook web backend shop --token-file shop.token
+    """
+    from quorumbook.cluster.services.web.settings import backend_tokens
+    from quorumbook.config.durable_files import write_new
+
+    with failures_explained(ValueError, OSError):
+        backend_tokens.check_name(name)
+        if not token_file.exists():
+            write_new(token_file, backend_tokens.new_token() + b"\n")
+        token = token_file.read_bytes().strip()
+        if not backend_tokens.is_token(token):
+            raise DeploymentError(f"{token_file} has no backend's token: name a new file")
+    digest = backend_tokens.hash_of(token)
+    if as_json:
+        print_json({"name": name, "token_file": str(token_file), "hash": digest})
+    else:
+        print_lines(
+            f"The secret token is in {token_file}. Add this to the exchange's file, and apply it:",
+            "[web]",
+            f'backends.{name} = "{digest}"',
+        )
+
+
 @command.command("key", short_help="create an API key")
 @click.argument("account")
 @click.option("--label", default="", help="A note that says what the key is for.")

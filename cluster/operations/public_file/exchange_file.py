@@ -595,7 +595,7 @@ def _of_administrators(exchange: ExchangeFile) -> Iterator[Mistake]:
 
 
 def _of_settings(exchange: ExchangeFile) -> Iterator[Mistake]:
-    yield from web_tables.incomplete(exchange.access, exchange.site)
+    yield from web_tables.incomplete(exchange.access, exchange.site, exchange.web)
     for name, reason in (
         parlay_settings.contradictions(exchange.parlays) if exchange.parlays else ()
     ):

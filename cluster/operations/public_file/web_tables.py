@@ -9,6 +9,7 @@ from typing import Any, Final
 import msgspec
 
 from quorumbook.cluster.operations.public_file import exchange_fields as fields
+from quorumbook.cluster.services.web.settings.backend_tokens import check_backends
 from quorumbook.cluster.services.web.settings.countries import read_place
 from quorumbook.cluster.services.web.settings.site.settings import FILES, SiteSettings, site_of
 from quorumbook.cluster.services.web.settings.web_settings import (
@@ -47,6 +48,11 @@ def _read(table: str, name: str, kind: object, value: object) -> object:
     if name == "blocked_countries":
         places = value if isinstance(value, list) else [value]
         return sorted({read_place(fields.text(one)) for one in places})
+    if name == "backends":
+        if not isinstance(value, dict):
+            raise ValueError('write it like { shop = "HASH" }')
+        check_backends(value)
+        return dict(value)
     if table == "web" and isinstance(value, list):
         return [_origin(name, fields.text(entry)) for entry in value]
     try:
@@ -82,10 +88,14 @@ READERS: Final[Mapping[str, Mapping[str, Callable[[object], object]]]] = {
 }
 
 
-def incomplete(access: Mapping[str, Any], site: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def incomplete(
+    access: Mapping[str, Any], site: Mapping[str, Any], web: Mapping[str, Any]
+) -> Iterator[tuple[str, str]]:
     """Yield the settings that need another one, each with the reason."""
     try:
-        msgspec.convert(access, AccessSettings).check(has_proxies=True)
+        msgspec.convert(access, AccessSettings).check(
+            has_proxies=True, has_backends=bool(web.get("backends"))
+        )
     except ValueError as error:
         yield "access", str(error).removeprefix("access: ")
     if "dark_logo" in site and "logo" not in site:

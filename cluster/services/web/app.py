@@ -83,7 +83,6 @@ from quorumbook.cluster.services.web.api.serving.endpoint import Endpoint
 from quorumbook.cluster.services.web.api.serving.operations import Operation
 from quorumbook.cluster.services.web.api.serving.routing import Requests, fixed_first, routes_of
 from quorumbook.cluster.services.web.api.serving.shared_endpoint import SharedEndpoint
-from quorumbook.cluster.services.web.settings.web_settings import origin_of
 from quorumbook.cluster.services.web.transport.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.transport.http.headers import combine
 from quorumbook.cluster.services.web.transport.http.problems import Problem, ProblemAnswer
@@ -125,7 +124,7 @@ def all_routes(services: Services, pages: Path) -> list[Route]:
 
 def make_app(services: Services, pages: Path) -> Starlette:
     """Return the application with all routes."""
-    origins = [origin_of(one) for one in services.settings.cors_origins]
+    origins = sorted(services.settings.other_origins)
     allowed = Middleware(
         CORSMiddleware,
         allow_origins=origins,

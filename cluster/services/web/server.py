@@ -28,10 +28,11 @@ from quorumbook.cluster.services.web.api.serving.open_files import connections_a
 from quorumbook.cluster.services.web.api.stream.connection import headers_of
 from quorumbook.cluster.services.web.api.stream.handshake import Handshake
 from quorumbook.cluster.services.web.api.stream.hub import Hub
+from quorumbook.cluster.services.web.api.stream.login_message import LoginMessage
 from quorumbook.cluster.services.web.api.stream.ordered_connection import OrderedConnection
 from quorumbook.cluster.services.web.api.stream.trading_connection import TradingConnection
 from quorumbook.cluster.services.web.app import cancel_requests, fast_endpoints, make_app
-from quorumbook.cluster.services.web.settings.web_settings import WebSettings, origin_of
+from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.cluster.services.web.transport.fairness.metering import metered_task
 from quorumbook.cluster.services.web.transport.tracing import RequestTracer
 from quorumbook.node.watchdog import watching_loop
@@ -106,6 +107,8 @@ async def serve(services: Services, ready: Callable[[str], None]) -> bool:
         services.proxies.includes,
         cancel_requests().includes,
         FastPath(fast_endpoints(services), lambda: server.server_state.default_headers),
+        services.backends.headers,
+        services.admit_backend,
     )
     config = uvicorn.Config(
         MeteredApp(make_app(services, PAGES), services),
@@ -158,19 +161,23 @@ def _accept(
     if path != STREAM_PATH:
         return _refused(404, b"streams are at /v1/stream")
     parameters = query.split(b"&")
-    is_ordered = b"ordered=true" in parameters
+    is_ordered, has_login = b"ordered=true" in parameters, b"login=true" in parameters
+    known = {b"nonce": True, b"ordered": is_ordered, b"login": has_login}
     for name in (part.partition(b"=")[0] for part in parameters if part):
-        if name != b"nonce" and not (name == b"ordered" and is_ordered):
+        if not known.get(name):
             named = quote_from_bytes(name[:40], "%").encode()
-            taken = b"the stream takes: nonce, ordered=true"
+            taken = b"the stream takes: nonce, ordered=true, login=true"
             return _refused(400, b"unknown parameter '%s'; %s" % (named, taken))
+    if has_login and b"x-api-key" in headers:
+        return _refused(400, b"sign either the handshake or, with login=true, a message")
     settings = hub.services.settings
     origin = headers.get(b"origin", b"").decode("latin-1").lower()
-    allowed = {*settings.origins, *map(origin_of, settings.cors_origins)}
+    allowed = settings.origins | settings.other_origins
     if origin and origin not in allowed:  # A browser would send our cookie from any page.
         return _refused(403, b"pages of this origin may not use the streams")
     connection = OrderedConnection if is_ordered else TradingConnection
-    return connection(hub, Handshake(hub.services, headers, request.path, peer))
+    login = LoginMessage() if has_login else None
+    return connection(hub, Handshake(hub.services, headers, request.path, peer, login))
 
 
 def _refused(status: int, text: bytes) -> WSUpgradeResponseWithListener:

@@ -162,6 +162,12 @@ class WebMetrics(Collector):
                 {quota.value: count for quota, count in services.shares.refusals.items()},
             ),
             (
+                "backend_requests",
+                "Requests and WebSocket handshakes of each of `backends`",
+                "backend",
+                services.backends.requests,
+            ),
+            (
                 "quota_delays",
                 (
                     "Requests and input that have waited because their client had no processor "

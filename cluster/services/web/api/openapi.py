@@ -9,6 +9,7 @@ import msgspec
 from quorumbook.cluster.services.web.api.routes.account import Balances
 from quorumbook.cluster.services.web.api.serving.operations import Access, Operation, Weight
 from quorumbook.cluster.services.web.api.serving.shared_endpoint import AgeQuery
+from quorumbook.cluster.services.web.api.stream.login_message import StreamLogin
 from quorumbook.cluster.services.web.api.stream.messages import MESSAGES, ErrorMessage
 from quorumbook.cluster.services.web.api.stream.order_messages import COMMANDS
 from quorumbook.cluster.services.web.transport.http.problems import ProblemAnswer
@@ -33,6 +34,9 @@ The WebSocket `/v1/stream` takes orders too. Sign its handshake as a GET, and se
 `StreamPlace`, `StreamAmend`, `StreamCancel`, `StreamCancelAll` and `StreamCancelOnDisconnect`
 without waiting. The exchange executes them in their order. Each gets one message
 `{"type": "answer", "id": ID, "data": ANSWER}`, where ANSWER is that of the same request in REST.
+
+A page cannot sign a handshake. It opens `/v1/stream?login=true`, answers `LoginChallenge` with
+`StreamLogin`, and gets `LoginAccepted`.
 
 Its channels send `TickersMessage`, `BookSnapshot`, `BookUpdate`, `TradesMessage`,
 `LivePricesMessage`, `ScoresMessage`, `AccountSnapshot` and `AccountUpdate`. `Heartbeat` and
@@ -62,9 +66,11 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
     """Return the document."""
     every = list(operations)
     types = [one for each in every for one in (each.body, each.answer, each.query) if one]
-    types += [*COMMANDS, *MESSAGES, *ACCOUNT_EVENTS, Pending, ProblemAnswer]
+    types += [StreamLogin, *COMMANDS, *MESSAGES, *ACCOUNT_EVENTS, Pending, ProblemAnswer]
     _, schemas = msgspec.json.schema_components(types, ref_template=_TEMPLATE)
-    _mark_optional_fields(schemas, [*COMMANDS, *(one.body for one in every if one.body)])
+    _mark_optional_fields(
+        schemas, [StreamLogin, *COMMANDS, *(one.body for one in every if one.body)]
+    )
     # The server writes these events as dictionaries, because it leaves out what it does not know.
     events = [{"$ref": _TEMPLATE.format(name=one.__name__)} for one in ACCOUNT_EVENTS]
     schemas["AccountUpdate"]["properties"]["events"]["items"] = {"anyOf": events}
@@ -89,6 +95,7 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
                     "and a line break first",
                 },
                 "cookie": {"type": "apiKey", "in": "cookie", "name": "quorumbook_login"},
+                "login": {"type": "apiKey", "in": "header", "name": "X-Login-Token"},
             },
         },
     }
@@ -140,7 +147,7 @@ def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:
         found["requestBody"] = {"required": True, "content": _json(one.body)}
     if one.knows_caller:
         nobody: list[dict[str, list[str]]] = [{}] if one.access is Access.PUBLIC else []
-        found["security"] = [{"key": []}, {"cookie": []}, *nobody]
+        found["security"] = [{"key": []}, {"cookie": []}, {"login": []}, *nobody]
     return found
 
 

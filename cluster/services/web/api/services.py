@@ -53,6 +53,7 @@ from quorumbook.cluster.services.web.transport.fairness.overload import Overload
 from quorumbook.cluster.services.web.transport.fairness.owner_rates import OwnerRates
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.services.web.transport.fairness.unsent_orders import UnsentOrders
+from quorumbook.cluster.services.web.transport.http.backends import TOKEN, USER_IP, Backends
 from quorumbook.cluster.services.web.transport.http.callers import Caller, Weight
 from quorumbook.cluster.services.web.transport.http.headers import Proxies
 from quorumbook.cluster.services.web.transport.http.problems import Problem
@@ -175,7 +176,8 @@ class Services:
         self.retries: Final = Retries(self.store, self.exchange, self.account_feeds)
         self.heartbeats: Final = Heartbeats(self.exchange, self.shares, self.commands)
         self.refusals: Final = Refusals(self.store, self.owners.last_owner_of)
-        self.admission: Final = Admission(settings, self.store, client.queries)
+        self.backends: Final = Backends(settings)
+        self.admission: Final = Admission(settings, self.store, client.queries, self.backends)
         self.chain: Final = Chain(settings.chain) if settings.chain else None
         self.vault_condition: Final = VaultCondition(self.chain, self.vault, client.vault.batches)
         self.latency: Final = RecentLatency()
@@ -312,12 +314,39 @@ class Services:
         return name if name and await self.vault() is None else ""
 
     def peer_of(self, headers: Mapping[bytes, bytes], address: str) -> str:
-        """Return from where a request came: what trusted proxies say of it counts."""
+        """Return from where a request came: what trusted proxies and backends say of it counts."""
+        if USER_IP in headers and (user := self.backends.user_address(headers)):
+            return user
         return self.proxies.client_address(headers, address)
 
     def share_of(self, headers: Mapping[bytes, bytes], address: str) -> Share:
-        """Return the share of the address from which a request came."""
+        """Return the share of the address from which a request came, or of its backend."""
+        if TOKEN in headers and USER_IP not in headers and (name := self.backends.name_of(headers)):
+            return self.shares.of_backend(name)
         return self.shares.of_address(self.peer_of(headers, address))
+
+    def admit_backend(self, headers: Mapping[bytes, bytes], is_cancel: bool) -> None:  # noqa: FBT001 - a callback
+        """Count a request that has headers of a backend. Raises Problem."""
+        share = self.shares.of_backend(self.backends.checked(headers))
+        if not is_cancel:
+            share.take(Quota.BACKEND_REQUESTS)
+
+    def take(
+        self, quota: Quota, count: float, account: int, headers: Mapping[bytes, bytes], hop: str
+    ) -> None:
+        """Use a quota of an owner or an address, and also of its backend. Raises Problem.
+
+        A backend can name any address, so the quotas of its users alone would not limit it.
+        """
+        own = self.shares.of_account(account) if account else self.share_of(headers, hop)
+        own.take(quota, count)
+        name = self.backends.name_of(headers)
+        if name and (of_backend := self.shares.of_backend(name)) is not own:
+            try:
+                of_backend.take(quota, count)
+            except Problem:
+                own.give_back(quota, count)
+                raise
 
     async def _order_times(self, account: int) -> list[int] | None:
         orders = [one.order_id for one in await self.exchange.client.queries.open_orders(account)]

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from msgspec import Meta, Struct, field
 
+from quorumbook.cluster.services.web.settings.backend_tokens import check_backends
 from quorumbook.cluster.services.web.settings.countries import read_place
 from quorumbook.cluster.services.web.settings.site.settings import SiteSettings, load_site, site_of
 from quorumbook.config import ConfigError, Endpoint, fast_deposits
@@ -97,6 +98,8 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Working API keys of an owner, in all processes together. Then unused ones are replaced."""
     chain_calls: Positive = 3.0
     """Calls a second to the chain's providers. An address may cause ten times as many."""
+    backend_factor: Annotated[int, Meta(ge=1, le=1_000_000)] = 100
+    """Each of `backends` has the quotas of so many addresses, for all its users together."""
 
     @property
     def cores(self) -> float:
@@ -129,13 +132,14 @@ class AccessSettings(Struct, frozen=True, forbid_unknown_fields=True):
         """Return `blocked_countries` in capitals. Raises ValueError."""
         return frozenset(map(read_place, self.blocked_countries))
 
-    def check(self, *, has_proxies: bool) -> None:
+    def check(self, *, has_proxies: bool, has_backends: bool) -> None:
         """Raise ValueError for a setting that could have no effect."""
         if bool(self.terms) != bool(self.terms_version):
             raise ValueError("access: `terms` and `terms_version` need each other")
-        if self.blocked_places and not self.country_header:
-            raise ValueError("access: `blocked_countries` needs `country_header`")
-        if any("-" in one for one in self.blocked_places) and not self.region_header:
+        if self.blocked_places and not (self.country_header or has_backends):
+            raise ValueError("access: `blocked_countries` needs `country_header`, or `backends`")
+        has_regions = any("-" in one for one in self.blocked_places)
+        if has_regions and self.country_header and not self.region_header:
             raise ValueError("access: a region in `blocked_countries` needs `region_header`")
         if self.country_header and not has_proxies:
             raise ValueError("access: `country_header` needs `proxies`, who alone may send it")
@@ -172,7 +176,9 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
     proxies: tuple[str, ...] = ()
     """Networks of reverse proxies, whose X-Forwarded-For counts."""
     cors_origins: tuple[str, ...] = ()
-    """Origins of other sites whose pages may call the API."""
+    """Origins of other sites whose pages may log wallets in, and call the API without cookies."""
+    backends: dict[str, str] = {}
+    """Your servers that forward users: each name with its hash from `quorumbook web backend`."""
     connections: Annotated[int, Meta(ge=10)] = 20_000
     """Open at one time, WebSockets included; fewer if the limit of open files requires it."""
     accounts: Annotated[int, Meta(ge=1)] = 20_000
@@ -217,6 +223,11 @@ class WebSettings(Struct, frozen=True, forbid_unknown_fields=True):
         return frozenset(
             {*map(origin_of, self.urls), *(f"http://{host}:{port}" for host in _LOOPBACK)}
         )
+
+    @property
+    def other_origins(self) -> frozenset[str]:
+        """Return `cors_origins`, as browsers write them."""
+        return frozenset(map(origin_of, self.cors_origins))
 
     @property
     def public_origins(self) -> frozenset[str]:
@@ -282,7 +293,8 @@ def settings_of(values: Mapping[str, Any], file: Path) -> WebSettings:
         chain["url"] = " ".join(map(str, chain["url"]))
     loaded = convert(given, WebSettings, str(file))
     try:
-        loaded.access.check(has_proxies=bool(loaded.proxies))
+        loaded.access.check(has_proxies=bool(loaded.proxies), has_backends=bool(loaded.backends))
+        check_backends(loaded.backends)
         for one in (loaded.listen, *loaded.nodes, *loaded.status, *loaded.settlers):
             endpoint_of(one)
         _check_relayer(loaded)

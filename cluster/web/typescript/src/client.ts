@@ -1,9 +1,11 @@
-import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { type Credentials, credentialsOf, type ForwardedUser } from './credentials.js';
 import { ApiError } from './errors.js';
+import { onboard, type Onboarded, type Onboarding } from './onboarding.js';
 import { orderedOf } from './ordered-commands.js';
 import { OrderedLine } from './ordered-line.js';
 import { writeInOrder } from './ordered-writes.js';
+import { pause } from './pause.js';
+import { pageOrigin, randomName } from './platform.js';
 import { type ApiKey, sign } from './signing.js';
 import { Stream, type StreamOptions } from './stream.js';
 import type { Answer, Input, Item, ListPath, Method, Path, Schemas } from './types.js';
@@ -13,6 +15,10 @@ export interface ClientOptions {
   url: string;
   /** Without one, only public operations work. */
   key?: ApiKey;
+  /** On your own backend: the content of the file that `quorumbook web backend` has written. Never in a page. */
+  backendToken?: string;
+  /** With `backendToken`: the user for whom this client asks. Quotas and blocks then judge that user. */
+  user?: ForwardedUser;
   /** How often a request over HTTP is sent again after the status `refused` or `unknown`. Default: 2. */
   retries?: number;
   /** For how long an order, a change or a cancel is sent again. Default: 15,000, or 0 without `retries`. */
@@ -52,6 +58,8 @@ interface HttpRequest {
   /** The idempotency key of a write. */
   name?: string;
   signal?: AbortSignal;
+  /** The headers of a wallet's login, which take the place of the key. */
+  login?: Record<string, string>;
 }
 
 const PAUSE_MS = 250;
@@ -66,10 +74,12 @@ const LOOK_UP_MS = 1_000;
  */
 export class Client {
   readonly #url: URL;
-  readonly #key: ApiKey | undefined;
+  readonly #credentials: Credentials;
   readonly #retries: number;
   readonly #timeoutMs: number;
   readonly #line: OrderedLine;
+  /** The server's time less ours. Only a page sets it: nobody can ask its visitors to set their clocks. */
+  #clockOffset = 0;
 
   readonly get = this.#method('get');
   readonly post = this.#method('post');
@@ -77,15 +87,22 @@ export class Client {
   readonly patch = this.#method('patch');
   readonly delete = this.#method('delete');
 
-  constructor({ url, key, retries = 2, retryMs = retries ? 15_000 : 0, timeoutMs = 15_000 }: ClientOptions) {
+  constructor({
+    url,
+    key,
+    backendToken,
+    user,
+    retries = 2,
+    retryMs = retries ? 15_000 : 0,
+    timeoutMs = 15_000,
+  }: ClientOptions) {
     if (!/^https?:\/\/[^/?#@]+\/?$/.test(url))
       throw new TypeError('url is an address without a path, such as http://127.0.0.1:7500');
-    if (key && !(key.id && key.secret)) throw new TypeError('key needs an id and a secret');
     this.#url = new URL(url);
-    this.#key = key;
+    this.#credentials = credentialsOf(key, backendToken, user);
     this.#retries = retries;
     this.#timeoutMs = timeoutMs;
-    this.#line = new OrderedLine({ server: this.#url, key, timeoutMs, retryMs });
+    this.#line = new OrderedLine({ server: this.#url, credentials: this.#credentials, timeoutMs, retryMs });
   }
 
   /** Ends the connection for orders, and each call that waits for it. A program also ends without this. */
@@ -109,12 +126,26 @@ export class Client {
   async stream(options: StreamOptions = {}): Promise<Stream> {
     for (let attempt = 0; ; attempt++) {
       try {
-        return await Stream.open(this.#url, this.#key, this.#timeoutMs, options);
+        return await Stream.open(this.#url, this.#credentials, this.#timeoutMs, options);
       } catch (error) {
         if (!(error instanceof ApiError) || error.status === 'rejected' || attempt >= this.#retries) throw error;
         await pauseAfter(error, attempt);
       }
     }
+  }
+
+  /**
+   * Logs a wallet in, deposits without gas, approves this exchange's server, and returns an API key.
+   *
+   * After any failure, call it again with the same terms. It leaves out what is done, and never deposits twice.
+   */
+  onboard(terms: Onboarding): Promise<Onboarded> {
+    const send = (method: string, path: string, body: unknown, login: Record<string, string>): Promise<unknown> => {
+      const [url, name] = [new URL(path, this.#url), method === 'GET' ? undefined : randomName()];
+      return this.#withRetries({ method, url, body: JSON.stringify(body), name, signal: terms.signal, login });
+    };
+    const isBackend = 'X-Backend-Token' in this.#credentials.backendHeaders;
+    return onboard({ send, origin: pageOrigin ?? this.#url.origin, isBackend }, terms);
   }
 
   #method<M extends Method>(method: M) {
@@ -127,7 +158,7 @@ export class Client {
     signal?.throwIfAborted();
     const url = addressOf(this.#url, path, terms);
     const ordered = orderedOf(method, url, terms.body);
-    const name = method === 'GET' ? undefined : (terms.idempotencyKey ?? randomUUID());
+    const name = method === 'GET' ? undefined : (terms.idempotencyKey ?? randomName());
     const overHttp = (): Promise<unknown> => {
       const body = terms.body === undefined ? undefined : JSON.stringify(terms.body);
       return this.#withRetries({ method, url, body, name, signal });
@@ -145,7 +176,7 @@ export class Client {
     let mayHaveRun = false;
     for (let attempt = 0; ; attempt++) {
       try {
-        return await this.#send(request);
+        return await this.#sendOnTime(request);
       } catch (error) {
         request.signal?.throwIfAborted();
         if (!(error instanceof ApiError)) throw error;
@@ -159,15 +190,32 @@ export class Client {
     }
   }
 
-  async #send({ method, url, body, name, signal: own }: HttpRequest): Promise<unknown> {
-    const headers = new Headers(this.#key && sign(this.#key, method, url, body, name));
+  async #sendOnTime(request: HttpRequest): Promise<unknown> {
+    try {
+      return await this.#send(request);
+    } catch (error) {
+      if (!(pageOrigin && error instanceof ApiError && error.code === 'timestamp_invalid')) throw error;
+    }
+    const url = new URL('/v1/time', this.#url);
+    const { time } = (await this.#send({ method: 'GET', url, signal: request.signal, login: {} })) as Answer<
+      'get',
+      '/v1/time'
+    >;
+    this.#clockOffset = time - Date.now();
+    return this.#send(request);
+  }
+
+  async #send({ method, url, body, name, signal: own, login }: HttpRequest): Promise<unknown> {
+    const { key, backendHeaders } = this.#credentials;
+    const signed = login ?? (key && sign(key, method, url, body, name, Date.now() + this.#clockOffset));
+    const headers = new Headers({ ...backendHeaders, ...signed });
     if (body) headers.set('Content-Type', 'application/json');
     if (name) headers.set('Idempotency-Key', name);
     const status = name ? 'unknown' : 'refused';
     let response: Response, text: string;
     try {
       const signal = AbortSignal.any([AbortSignal.timeout(this.#timeoutMs), ...(own ? [own] : [])]);
-      response = await fetch(url, { method, headers, body, signal, redirect: 'manual' });
+      response = await fetch(url, { method, headers, body, signal, redirect: 'manual', credentials: 'omit' });
       text = await response.text();
     } catch (cause) {
       throw new ApiError({ status, code: 'connection_lost', message: `no answer from ${url.origin}` }, name, cause);
@@ -182,7 +230,7 @@ export class Client {
 
 async function pauseAfter(error: ApiError, attempt: number, signal?: AbortSignal): Promise<void> {
   const pauseMs = Math.max(error.retryAfterMs, PAUSE_MS * 2 ** Math.min(attempt, 4)) * (1 + Math.random() / 2);
-  await sleep(pauseMs, undefined, { signal }).catch(() => signal?.throwIfAborted());
+  await pause(pauseMs, signal);
 }
 
 function addressOf(server: URL, template: string, { path, query }: Terms): URL {

@@ -1,10 +1,10 @@
 // One connection for ordered commands: it signs them, and gives each message a lifetime.
-import { createHmac, randomUUID } from 'node:crypto';
-import type { Socket } from 'node:net';
-import WebSocket from 'ws';
+import type { Credentials } from './credentials.js';
 import { ApiError, errorOf, type Status } from './errors.js';
 import type { Json } from './ordered-call.js';
-import { type ApiKey, sign } from './signing.js';
+import { byteLength, hmac, keepProgram, openSocket, type Timer } from './platform.js';
+import type { ApiKey } from './signing.js';
+import type { Socket, SocketFailure } from './socket.js';
 
 /** Of the commands in one message. The server takes 128 KiB. */
 export const MESSAGE_BYTES_MAX = 100_000;
@@ -40,12 +40,10 @@ export class CommandSocket {
   readonly #server: URL;
   readonly #key: ApiKey | undefined;
   readonly #listener: Listener;
-  readonly #socket: WebSocket;
-  /** Of the handshake. */
-  readonly #signature: string;
-  readonly #opening: NodeJS.Timeout;
-  #transport?: Socket;
-  #isNeeded = true;
+  readonly #socket: Socket;
+  readonly #opening: Timer;
+  /** Of the handshake or the login message. */
+  #signature = '';
   #failure?: ApiError;
   #hasBegun = false;
   #askedAt = 0;
@@ -55,39 +53,36 @@ export class CommandSocket {
   #clockOffset = 0;
   roundTripMs = 0;
 
-  constructor(server: URL, key: ApiKey | undefined, timeoutMs: number, listener: Listener) {
+  constructor(server: URL, { key, backendHeaders }: Credentials, timeoutMs: number, listener: Listener) {
     [this.#server, this.#key, this.#listener] = [server, key, listener];
-    const url = new URL(`/v1/stream?nonce=${randomUUID()}&ordered=true`, server);
-    const headers = key && sign(key, 'GET', url);
-    this.#signature = headers?.['X-Signature'] ?? '';
     // Some proxies swallow a WebSocket's handshake.
     const silence = problem('refused', 'exchange_unreachable', `${server.origin} does not answer`);
-    this.#opening = setTimeout(() => this.#refuse(new NoSocketError(silence)), timeoutMs).unref();
-    const finishRequest: WebSocket.ClientOptions['finishRequest'] = (request) =>
-      request.on('socket', (transport) => ((this.#transport = transport), this.keepAlive(this.#isNeeded))).end();
-    this.#socket = new WebSocket(url.href.replace('http', 'ws'), { headers, finishRequest, perMessageDeflate: false })
-      .on('open', () => this.#begin())
-      .on('message', (data) => this.#receive(String(data)))
-      .on('unexpected-response', (_, { statusCode = 0, headers: { 'retry-after': seconds } }) =>
-        this.#refuse(this.#errorOfStatus(statusCode, 1_000 * (Number(seconds) || 0))),
-      )
-      .on('error', (cause) => this.#refuse(this.#errorOfOpening(cause)))
-      .on('close', () => {
-        clearTimeout(this.#opening);
-        listener.onEnd(this.#hasBegun ? undefined : (this.#failure ?? this.#unreachable('the connection has ended')));
-      });
+    this.#opening = keepProgram(
+      setTimeout(() => this.#refuse(new NoSocketError(silence)), timeoutMs),
+      false,
+    );
+    this.#socket = openSocket(
+      { server, key, backendHeaders, isOrdered: true },
+      {
+        onOpen: (signature) => this.#begin(signature),
+        onMessage: (text) => this.#receive(text),
+        onFailure: (failure) => this.#refuse(this.#errorOf(failure)),
+        onClose: () => {
+          clearTimeout(this.#opening);
+          listener.onEnd(this.#hasBegun ? undefined : (this.#failure ?? this.#unreachable('the connection has ended')));
+        },
+      },
+    );
   }
 
   /** Whether a message can leave. */
   get isOpen(): boolean {
-    return this.#hasBegun && this.#socket.readyState === WebSocket.OPEN;
+    return this.#hasBegun && this.#socket.isOpen();
   }
 
   /** Says whether the connection may keep the program from ending. */
   keepAlive(isNeeded: boolean): void {
-    this.#isNeeded = isNeeded;
-    if (isNeeded) this.#transport?.ref();
-    else this.#transport?.unref();
+    this.#socket.keepProgram(isNeeded);
   }
 
   /** Ends a connection without heartbeats. Call this less often than they come. */
@@ -101,17 +96,18 @@ export class CommandSocket {
     for (const some of inMessages(commands)) {
       const content = `{${terms},"commands":[${some.join()}]}`;
       const signed = `${this.#signature} ${++this.#count}\n${content}`;
-      const signature = this.#key ? createHmac('sha256', this.#key.secret).update(signed).digest('hex') : '';
+      const signature = this.#key ? hmac(this.#key.secret, signed) : '';
       this.#socket.send(`{"op":"commands","signature":"${signature}","content":${content}}`);
     }
   }
 
   /** Ends the connection at once. */
   abort(): void {
-    this.#socket.terminate();
+    this.#socket.abort();
   }
 
-  #begin(): void {
+  #begin(signature: string): void {
+    this.#signature = signature;
     this.#askedAt = performance.now();
     this.#socket.send(JSON.stringify({ op: 'begin', id: BEGIN_ID }));
   }
@@ -169,9 +165,21 @@ export class CommandSocket {
     return httpStatus < 500 ? new NoSocketError(passing) : new ApiError(passing);
   }
 
-  #errorOfOpening(cause: Error): ApiError {
-    // Errors of the network have a code, and the library's complaints about a handshake have none.
-    return 'code' in cause ? this.#unreachable(cause.message) : this.#refusedByProxy('no WebSocket of the web API');
+  #errorOf(failure: SocketFailure): ApiError {
+    switch (failure.kind) {
+      case 'status':
+        return this.#errorOfStatus(failure.httpStatus, failure.retryAfterMs);
+      case 'network':
+        return this.#unreachable(failure.cause.message);
+      case 'handshake':
+        return this.#refusedByProxy('no WebSocket of the web API');
+      case 'unexplained': // HTTP may still work, so that cancels should try it.
+        return new NoSocketError(problem('refused', 'exchange_unreachable', `no WebSocket at ${this.#server.origin}`));
+      case 'problem':
+        return failure.error.code === 'too_many_connections'
+          ? new NoSocketError(problem('refused', failure.error.code, failure.error.message))
+          : failure.error;
+    }
   }
 
   #unreachable(reason: string): ApiError {
@@ -199,7 +207,7 @@ function messagesIn(text: string): Message[] | undefined {
 function* inMessages(commands: readonly string[]): Generator<readonly string[]> {
   let [first, size] = [0, 0];
   for (const [at, command] of commands.entries()) {
-    const bytes = Buffer.byteLength(command);
+    const bytes = byteLength(command);
     size += bytes;
     if (size > MESSAGE_BYTES_MAX || at - first === COMMANDS_MAX) {
       yield commands.slice(first, at);

@@ -9,9 +9,10 @@
 //
 // A cancel waits for none of this. It ends the unsent orders that it covers, and passes the others.
 import { CommandSocket, MESSAGE_BYTES_MAX, NoSocketError } from './command-socket.js';
+import type { Credentials } from './credentials.js';
 import { ApiError, closedError, errorOf } from './errors.js';
 import { Call, type Json, type Kind, type Scope } from './ordered-call.js';
-import type { ApiKey } from './signing.js';
+import { byteLength, keepProgram, soon, type Timer } from './platform.js';
 
 /** The server takes no more commands of one connection, apart from as many cancels again. */
 const IN_FLIGHT_MAX = 500;
@@ -31,7 +32,7 @@ const KEPT = 10_000;
 
 export interface LineSettings {
   server: URL;
-  key: ApiKey | undefined;
+  credentials: Credentials;
   timeoutMs: number;
   retryMs: number;
 }
@@ -67,8 +68,8 @@ export class OrderedLine {
   #resumeAt = 0;
   #connectAt = 0;
   #socket?: CommandSocket;
-  #checks?: NodeJS.Timeout;
-  #timer?: { at: number; handle: NodeJS.Timeout };
+  #checks?: Timer;
+  #timer?: { at: number; handle: Timer };
   #isPlanned = false;
   #isClosed = false;
   #isLookingUp = false;
@@ -119,7 +120,7 @@ export class OrderedLine {
     call.key = key;
     const message = JSON.stringify({ ...command, id: call.rank, idempotency_key: key });
     if (this.#isClosed) this.#fail(call, closedError());
-    else if (Buffer.byteLength(message) > MESSAGE_BYTES_MAX)
+    else if (byteLength(message) > MESSAGE_BYTES_MAX)
       this.#fail(
         call,
         new ApiError({ status: 'rejected', code: 'body_too_large', message: 'the command is too long' }),
@@ -145,15 +146,14 @@ export class OrderedLine {
   /** An idle line keeps no program from ending. */
   #keepAlive(): void {
     this.#socket?.keepAlive(this.#callers > 0);
-    if (this.#callers) this.#timer?.handle.ref();
-    else this.#timer?.handle.unref();
+    if (this.#timer) keepProgram(this.#timer.handle, this.#callers > 0);
   }
 
   /** Goes on after this turn of the event loop, so that its commands share a message. */
   #plan(): void {
     if (this.#isPlanned) return;
     this.#isPlanned = true;
-    setImmediate(() => this.#goOn());
+    soon(() => this.#goOn());
   }
 
   #planAt(at: number): void {
@@ -378,12 +378,15 @@ export class OrderedLine {
   // The connection.
 
   #connect(): void {
-    const { server, key, timeoutMs } = this.#settings;
-    const socket = new CommandSocket(server, key, timeoutMs, {
+    const { server, credentials, timeoutMs } = this.#settings;
+    const socket = new CommandSocket(server, credentials, timeoutMs, {
       onOpen: () => {
         this.#mustReconnect = false;
         this.#connectAt = now() + PAUSE_MS; // In case that it ends at once.
-        this.#checks = setInterval(() => this.#check(socket), CHECK_MS).unref();
+        this.#checks = keepProgram(
+          setInterval(() => this.#check(socket), CHECK_MS),
+          false,
+        );
         this.#plan();
       },
       onAnswer: (rank, answer) => this.#takeAnswer(rank, answer),

@@ -1,10 +1,10 @@
 // Takes one order, change or cancel through the line, from the call to its answer.
-import { randomUUID } from 'node:crypto';
 import { NoSocketError } from './command-socket.js';
 import { ApiError } from './errors.js';
 import { type Call, EVERYTHING, type Json, type Scope } from './ordered-call.js';
 import type { Ordered } from './ordered-commands.js';
 import type { OrderedLine } from './ordered-line.js';
+import { randomName, warn } from './platform.js';
 
 export interface Write extends Ordered {
   key: string;
@@ -45,7 +45,7 @@ function scopesOfEvent({ marketsOf }: Write, event: string): Promise<Scope[]> {
 
 async function cancel(line: OrderedLine, call: Call, write: Write): Promise<Json> {
   let done: Json | undefined;
-  for (let key = write.key; ; key = randomUUID()) {
+  for (let key = write.key; ; key = randomName()) {
     write.signal?.throwIfAborted();
     const began = Math.max(performance.now(), call.notBefore);
     let missing: ApiError | undefined;
@@ -70,6 +70,6 @@ const sum = (one: Json, other: Json): number => Number(one.cancelled) + Number(o
 
 async function cancelOverHttp({ overHttp }: Write, cause: ApiError): Promise<Json> {
   const warning = `this cancel goes over HTTP, and cannot vouch for earlier orders without an answer: ${cause.message}`;
-  process.emitWarning(warning, 'QuorumbookWarning');
+  warn(warning);
   return { ...((await overHttp()) as Json), is_ordered: false };
 }

@@ -1231,7 +1231,7 @@ export interface paths {
     get?: never;
     put?: never;
     /**
-     * Log a browser in: sets a cookie
+     * Log a wallet in: sets a cookie, or returns a token
      * @description A wallet that is a contract signs as in ERC-1271.
      */
     post: operations['log_in'];
@@ -1267,7 +1267,7 @@ export interface paths {
     };
     get?: never;
     put?: never;
-    /** Log a browser out */
+    /** End the login of a cookie or a token */
     post: operations['log_out'];
     delete?: never;
     options?: never;
@@ -3990,6 +3990,9 @@ export interface components {
     /**
      * RelayPreparation
      * @description A deposit, or with `to` a transfer from the wallet to that address.
+     *
+     *     USDC takes each `nonce` of a wallet once. So a payment that always gets the same one is safe to
+     *     prepare and sign again: once it is paid, it is rejected with `authorization_used`.
      */
     RelayPreparation: {
       /**
@@ -3999,6 +4002,7 @@ export interface components {
        */
       amount: string;
       to?: string | null;
+      nonce?: string | null;
     };
     /**
      * PreparedRelay
@@ -4059,28 +4063,38 @@ export interface components {
     };
     /**
      * ChallengeText
-     * @description A text that the wallet is to sign (EIP-4361).
+     * @description A text that the wallet is to sign (EIP-4361), and the same as typed data (EIP-712).
      */
     ChallengeText: {
       message: string;
       expires_at: number;
+      typed_data: Record<string, unknown>;
     };
     /**
      * LoginRequest
      * @description The text, and what the wallet made of it.
      *
-     *     With play money, `link` is what follows the `#` of a link that works once.
+     *     With play money, `link` is what follows the `#` of a link that works once. Pages of other
+     *     origins set `cookie` to false. They and backends may sign the `typed_data` instead of the text.
      */
     LoginRequest: {
       message: string;
       signature: string;
       link?: string;
+      /** @description Default: `true` */
+      cookie?: boolean;
+      /**
+       * @description Default: `"text"`
+       * @enum {unknown}
+       */
+      signed?: 'text' | 'typed_data';
     };
     /**
      * LoggedIn
      * @description With `signed_by_code`, the wallet has not signed with its address's own key.
      *
-     *     The nodes cannot check such signatures, so it approves with a transaction.
+     *     The nodes cannot check such signatures, so it approves with a transaction. A login without a
+     *     cookie has a `token`: send it as X-Login-Token.
      */
     LoggedIn: {
       account: number | null;
@@ -4090,6 +4104,7 @@ export interface components {
       expires_at: number | null;
       /** @default false */
       signed_by_code: boolean;
+      token?: string;
     };
     /**
      * OperatorLogin
@@ -5498,6 +5513,16 @@ export interface components {
       per_day: number | null;
     };
     /**
+     * StreamLogin
+     * @description `signature` is the HMAC-SHA256, with the key's secret, of `login`, a space and the challenge.
+     */
+    StreamLogin: {
+      /** @enum {unknown} */
+      op: 'login';
+      key: string;
+      signature: string;
+    };
+    /**
      * StreamPlace
      * @description Place an order, as `POST /v1/orders` does.
      */
@@ -5869,6 +5894,29 @@ export interface components {
        * @enum {unknown}
        */
       type: 'heartbeat';
+    };
+    /**
+     * LoginChallenge
+     * @description The first message of `/v1/stream?login=true`. Answer it with `StreamLogin`.
+     */
+    LoginChallenge: {
+      challenge: string;
+      /**
+       * @default challenge
+       * @enum {unknown}
+       */
+      type: 'challenge';
+    };
+    /**
+     * LoginAccepted
+     * @description The connection is now as one whose handshake the key has signed.
+     */
+    LoginAccepted: {
+      /**
+       * @default logged_in
+       * @enum {unknown}
+       */
+      type: 'logged_in';
     };
     /**
      * OrderOpenedEvent

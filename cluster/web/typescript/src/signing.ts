@@ -1,4 +1,4 @@
-import { createHmac } from 'node:crypto';
+import { hmac } from './platform.js';
 
 /** An API key, as `POST /v1/api-keys` returns it. */
 export interface ApiKey {
@@ -7,14 +7,20 @@ export interface ApiKey {
 }
 
 /** Returns the three headers of a request. */
-export function sign(key: ApiKey, method: string, url: URL, body = '', idempotencyKey = ''): Record<string, string> {
-  const time = Date.now();
+export function sign(
+  key: ApiKey,
+  method: string,
+  url: URL,
+  body = '',
+  idempotencyKey = '',
+  time = Date.now(),
+): Record<string, string> {
   // A signature runs once, and only their idempotency keys tell equal writes apart.
   const firstLine = idempotencyKey && `${idempotencyKey}\n`;
   const content = `${firstLine}${time}${method}${url.pathname}${url.search}${body}`;
   return {
     'X-API-Key': key.id,
     'X-Timestamp': String(time),
-    'X-Signature': createHmac('sha256', key.secret).update(content).digest('hex'),
+    'X-Signature': hmac(key.secret, content),
   };
 }

@@ -1,7 +1,7 @@
-import { randomUUID } from 'node:crypto';
-import WebSocket from 'ws';
+import type { Credentials } from './credentials.js';
 import { ApiError } from './errors.js';
-import { type ApiKey, sign } from './signing.js';
+import { keepProgram, openSocket, randomName, type Timer } from './platform.js';
+import { isTemporary, type Socket, type SocketFailure } from './socket.js';
 import type { Answer, Channels, Schemas } from './types.js';
 
 export interface StreamOptions {
@@ -62,28 +62,28 @@ const nameOf = ({ channel, market }: { channel?: string | null; market?: number 
 /** A WebSocket that connects again by itself, and then continues its subscriptions. */
 export class Stream {
   readonly #server: URL;
-  readonly #key: ApiKey | undefined;
+  readonly #credentials: Credentials;
   readonly #timeoutMs: number;
   readonly #options: StreamOptions;
   readonly #subscriptions = new Map<string, Subscription>();
   readonly #commands = new Map<number, Waiter & { name: string }>();
-  #socket?: WebSocket;
-  #retry?: NodeJS.Timeout;
+  #socket?: Socket;
+  #retry?: Timer;
   #lastId = 0;
   #isReady = false;
   #isLive = false;
   #isClosed = false;
 
-  private constructor(server: URL, key: ApiKey | undefined, timeoutMs: number, options: StreamOptions) {
+  private constructor(server: URL, credentials: Credentials, timeoutMs: number, options: StreamOptions) {
     this.#server = server;
-    this.#key = key;
+    this.#credentials = credentials;
     this.#timeoutMs = timeoutMs;
     this.#options = options;
   }
 
   /** Use `Client.stream`. */
-  static async open(server: URL, key: ApiKey | undefined, timeoutMs: number, options: StreamOptions): Promise<Stream> {
-    const stream = new Stream(server, key, timeoutMs, options);
+  static async open(server: URL, credentials: Credentials, timeoutMs: number, options: StreamOptions): Promise<Stream> {
+    const stream = new Stream(server, credentials, timeoutMs, options);
     await stream.#connect();
     return stream;
   }
@@ -143,35 +143,45 @@ export class Stream {
   }
 
   async #connect(): Promise<void> {
-    // Only the first connection with a signature may trade.
-    const url = new URL(`/v1/stream?nonce=${randomUUID()}`, this.#server);
-    const headers = this.#key && sign(this.#key, 'GET', url);
-    const socket = new WebSocket(url.href.replace('http', 'ws'), { headers, handshakeTimeout: this.#timeoutMs });
-    this.#socket = socket;
-    let silence: NodeJS.Timeout | undefined;
-    socket.on('message', (data) => {
-      silence?.refresh();
-      this.#receive(JSON.parse(String(data)));
-    });
-    socket.on('close', (code) => {
+    const { promise: opened, resolve, reject } = Promise.withResolvers<unknown>();
+    let silence: Timer | undefined;
+    const abortAfter = (ms: number): void => {
       clearTimeout(silence);
-      if (this.#socket === socket) this.#disconnected(code);
-    });
-    await new Promise((resolve, reject) => {
-      socket.on('open', resolve).on('error', (cause) => reject(notConnected(cause)));
-      socket.on('unexpected-response', (_, { statusCode = 0 }) => {
-        reject(refusal(statusCode));
-        socket.terminate();
-      });
-    });
-    silence = setTimeout(() => socket.terminate(), SILENCE_MS);
+      silence = setTimeout(() => socket.abort(), ms);
+    };
+    const { key, backendHeaders } = this.#credentials;
+    const socket = openSocket(
+      { server: this.#server, key, backendHeaders, isOrdered: false },
+      {
+        onOpen: resolve,
+        onMessage: (text) => {
+          abortAfter(SILENCE_MS);
+          this.#receive(JSON.parse(text));
+        },
+        onFailure: (failure) => {
+          const error = errorOf(failure);
+          reject(error);
+          // A page learns only here that its key has ended while it was away.
+          if (this.#retry && error.code === 'key_invalid') (this.#report(error), this.close());
+        },
+        onClose: (code) => {
+          clearTimeout(silence);
+          reject(notConnected());
+          if (this.#socket === socket) this.#disconnected(code);
+        },
+      },
+    );
+    this.#socket = socket;
+    abortAfter(this.#timeoutMs);
+    await opened;
+    abortAfter(SILENCE_MS);
     const { cancelOnDisconnectMs } = this.#options;
     try {
       // No order may be placed without it.
       if (cancelOnDisconnectMs) await this.#write('cancel_on_disconnect', { timeout_ms: cancelOnDisconnectMs });
-      if (socket.readyState !== WebSocket.OPEN) throw notConnected();
+      if (!socket.isOpen()) throw notConnected();
     } catch (error) {
-      socket.terminate();
+      socket.abort();
       throw error;
     }
     this.#isReady = true;
@@ -218,7 +228,7 @@ export class Stream {
   #write<T>(op: string, fields: object): Promise<T> {
     return new Promise((resolve, reject) => {
       const id = ++this.#lastId;
-      const name = (fields as { idempotency_key?: string }).idempotency_key ?? randomUUID();
+      const name = (fields as { idempotency_key?: string }).idempotency_key ?? randomName();
       this.#socket?.send(JSON.stringify({ ...fields, op, id, idempotency_key: name }));
       this.#commands.set(id, { resolve, reject, name });
     });
@@ -236,13 +246,13 @@ export class Stream {
     this.#commands.delete(id);
     if (answer.status === 'accepted') command?.resolve(answer as never);
     else command?.reject(new ApiError(answer, command.name));
-    if (this.#key && answer.code === 'login_required') this.#socket?.terminate(); // as in #askLater
+    if (this.#credentials.key && answer.code === 'login_required') this.#socket?.abort(); // as in #askLater
   }
 
   #fail(problem: Schemas['ErrorMessage']): void {
     const name = nameOf(problem);
     const subscription = this.#subscriptions.get(name);
-    const error = new ApiError({ ...problem, status: TEMPORARY.test(problem.code) ? 'refused' : 'rejected' });
+    const error = new ApiError({ ...problem, status: isTemporary(problem.code) ? 'refused' : 'rejected' });
     if (subscription?.waiter) {
       this.#subscriptions.delete(name);
       subscription.waiter.reject(error);
@@ -257,8 +267,12 @@ export class Stream {
     const hasJustFailed = Date.now() - (subscription.failedAt ?? 0) < SILENCE_MS;
     subscription.failedAt = Date.now();
     // If the server could not check the key of a connection, only a new connection helps.
-    if (hasJustFailed && name === 'account') this.#socket?.terminate();
-    else setTimeout(() => this.#subscriptions.get(name) === subscription && this.#ask(subscription), AGAIN_MS).unref();
+    if (hasJustFailed && name === 'account') this.#socket?.abort();
+    else
+      keepProgram(
+        setTimeout(() => this.#subscriptions.get(name) === subscription && this.#ask(subscription), AGAIN_MS),
+        false,
+      );
   }
 
   #deliver(message: Data): void {
@@ -308,8 +322,10 @@ export class Stream {
   }
 }
 
-/** The codes of the stream's errors after which a later attempt can work. They have no status. */
-const TEMPORARY = /unavailable|too_many|overloaded|stopping/;
+function errorOf(failure: SocketFailure): ApiError {
+  if (failure.kind === 'problem') return failure.error;
+  return failure.kind === 'status' ? refusal(failure.httpStatus) : notConnected('cause' in failure && failure.cause);
+}
 
 /** A proxy answers with any status from 500 on while the exchange is away. */
 function refusal(httpStatus: number): ApiError {

@@ -67,10 +67,10 @@ def project(package: Path) -> Path:
     return new_project(package)
 
 
-def compile_program(package: Path, project: Path, text: str) -> Path:
+def compile_program(package: Path, project: Path, text: str, *more: str) -> Path:
     """Check the types of a program strictly, and return its JavaScript."""
     (project / "program.ts").write_text(text)
-    options = ("--strict", "--target", "es2022", "--module", "nodenext")
+    options = ("--strict", "--target", "es2022", "--module", "nodenext", *more)
     run(project, package / "node_modules/.bin/tsc", *options, "program.ts")
     return project / "program.js"
 

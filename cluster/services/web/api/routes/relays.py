@@ -4,10 +4,11 @@ import asyncio
 import ipaddress
 import secrets
 import time
-from typing import Any, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 import structlog
+from msgspec import Meta
 
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.runtime.chain.lookups.batch_transactions import HASH
@@ -66,10 +67,15 @@ class WalletView(msgspec.Struct, frozen=True):
 
 
 class RelayPreparation(msgspec.Struct, forbid_unknown_fields=True):
-    """A deposit, or with `to` a transfer from the wallet to that address."""
+    """A deposit, or with `to` a transfer from the wallet to that address.
+
+    USDC takes each `nonce` of a wallet once. So a payment that always gets the same one is safe to
+    prepare and sign again: once it is paid, it is rejected with `authorization_used`.
+    """
 
     amount: Amount
     to: str | None = None
+    nonce: Annotated[str, Meta(pattern="^0x[0-9a-fA-F]{64}$")] | None = None
 
 
 class PreparedRelay(msgspec.Struct, frozen=True):
@@ -140,9 +146,12 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
     terms = await _terms(call, owner, vault)
     if terms is None:
         raise _unavailable(REFUSED)
-    ends, nonce = terms.time + VALID_SECONDS, secrets.token_bytes(32)
+    ends = terms.time + VALID_SECONDS
+    nonce = bytes.fromhex(body.nonce[2:]) if body.nonce else secrets.token_bytes(32)
     one = Authorization(body.to is None, owner, to, amount, ends, nonce)
     state = await chain.run(read_state(terms.token.address, vault.address, one))
+    if state.is_used:
+        raise Problem(409, "authorization_used", "the wallet has paid with this nonce already")
     if terms.time > max(state.time, time.time()) + _CLOCKS_DIFFER_SECONDS:
         _log.warning("relayer_not_believed", reason="it names a time in the future")
         raise _unavailable(REFUSED)

@@ -3,7 +3,7 @@
 import secrets
 import time
 from functools import partial
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -30,6 +30,7 @@ from quorumbook.cluster.services.web.users.login.forkast_texts import revoke_tex
 from quorumbook.cluster.services.web.users.login.logins import (
     COOKIE,
     LOGIN_SECONDS,
+    TOKEN_HEADER,
     ApiKey,
     read_networks,
 )
@@ -40,6 +41,7 @@ from quorumbook.cluster.services.web.users.login.wallet_login import (
     check_answer,
     make_challenge,
     read_address,
+    typed_data,
 )
 from quorumbook.cluster.services.web.users.members import links
 from quorumbook.cluster.services.web.views.approval_views import Slot
@@ -68,10 +70,12 @@ class Session(msgspec.Struct, frozen=True):
 class LoggedIn(Session, frozen=True):
     """With `signed_by_code`, the wallet has not signed with its address's own key.
 
-    The nodes cannot check such signatures, so it approves with a transaction.
+    The nodes cannot check such signatures, so it approves with a transaction. A login without a
+    cookie has a `token`: send it as X-Login-Token.
     """
 
     signed_by_code: bool = False
+    token: str | UnsetType = UNSET
 
 
 class ChallengeRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -81,21 +85,25 @@ class ChallengeRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class ChallengeText(msgspec.Struct, frozen=True):
-    """A text that the wallet is to sign (EIP-4361)."""
+    """A text that the wallet is to sign (EIP-4361), and the same as typed data (EIP-712)."""
 
     message: str
     expires_at: int
+    typed_data: dict[str, Any]
 
 
 class LoginRequest(msgspec.Struct, forbid_unknown_fields=True):
     """The text, and what the wallet made of it.
 
-    With play money, `link` is what follows the `#` of a link that works once.
+    With play money, `link` is what follows the `#` of a link that works once. Pages of other
+    origins set `cookie` to false. They and backends may sign the `typed_data` instead of the text.
     """
 
     message: Annotated[str, Meta(max_length=MESSAGE_CHARACTERS_MAX)]
     signature: str
     link: Annotated[str, Meta(max_length=200)] = ""
+    cookie: bool = True
+    signed: Literal["text", "typed_data"] = "text"
 
 
 class OperatorLogin(msgspec.Struct, forbid_unknown_fields=True):
@@ -166,29 +174,26 @@ async def get_session(call: Call) -> Session:
 async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
     """Get a text that a wallet signs to log in, with `personal_sign`."""
     address, issued = read_address(body.address), int(time.time())
+    settings = call.services.settings
     found = make_challenge(
         call.services.key,
         address,
-        _origin(call, call.services.settings.public_origins),
+        _origin(call, settings.public_origins, settings.other_origins),
         await _chain_id(call),
         secrets.token_hex(8),
         issued,
-        site=call.services.settings.site.name,
+        site=settings.site.name,
     )
-    return ChallengeText(found.message, found.expires_at * 1_000)
+    return ChallengeText(found.message, found.expires_at * 1_000, typed_data(found.message))
 
 
 @operations.post("/v1/login", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def log_in(call: Call, body: LoginRequest) -> LoggedIn:
-    """Log a browser in: sets a cookie.
+    """Log a wallet in: sets a cookie, or returns a token.
 
     A wallet that is a contract signs as in ERC-1271.
     """
-    origins = call.services.settings.public_origins
-    _origin(call, origins)
-    # A wallet may have signed a text for localhost for any program on its user's machine.
-    if not any(f"\nURI: {one}\n" in body.message for one in origins):
-        raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
+    _check_login(call, body)
     signed = await check_answer(
         call.services.key,
         body.message,
@@ -196,10 +201,11 @@ async def log_in(call: Call, body: LoginRequest) -> LoggedIn:
         await _chain_id(call),
         partial(_is_signed_by_contract, call),
         site=call.services.settings.site.name,
+        is_typed=body.signed == "typed_data",
     )
     await call.services.owners.current()  # A login names its cluster.
     account = call.services.owners.last_account_of(signed.address)
-    call.services.shares.of(Caller(account=account), call.peer).take(Quota.ROWS)
+    call.services.take(Quota.ROWS, 1, account, call.headers, call.hop)
     if signed.has_key:
         await call.services.store.write(partial(key_wallets.note, address=signed.address))
     if call.services.owners.play_currency and await call.services.play_currency():
@@ -208,8 +214,31 @@ async def log_in(call: Call, body: LoginRequest) -> LoggedIn:
         raise invalid("link", "links work only with play money")
     else:
         token, caller = await call.services.logins.log_in(signed.address, signed.nonce)
-    call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
-    return LoggedIn(**msgspec.structs.asdict(_shown(caller)), signed_by_code=not signed.has_key)
+    if body.cookie:
+        call.response_headers.append((b"set-cookie", _cookie(call, token, LOGIN_SECONDS)))
+    return LoggedIn(
+        **msgspec.structs.asdict(_shown(caller)),
+        signed_by_code=not signed.has_key,
+        token=UNSET if body.cookie else token,
+    )
+
+
+def _check_login(call: Call, body: LoginRequest) -> None:
+    """Raise Problem unless the caller's origin may log in this way, and with this message."""
+    settings = call.services.settings
+    origin = _origin(call, settings.public_origins, settings.other_origins)
+    is_foreign = origin not in settings.public_origins
+    if is_foreign and body.cookie:
+        message = "pages of other sites get no cookie: set `cookie` to false"
+        raise Problem(403, "origin_not_allowed", message)
+    # A wallet may have signed a text for localhost for any program on its user's machine.
+    origins = {origin} if is_foreign else settings.public_origins
+    if not any(f"\nURI: {one}\n" in body.message for one in origins):
+        raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
+    # A wallet warns if a text names another site than the one that asks. Typed data gets no such
+    # warning, so it opens nothing on an exchange that has not asked for it.
+    if body.signed != "text" and not (is_foreign or call.services.backends.name_of(call.headers)):
+        raise invalid("signed", "only backends and pages of `cors_origins` log in with typed data")
 
 
 async def _log_member_in(call: Call, wallet: bytes, nonce: str, link: str) -> tuple[str, Caller]:
@@ -253,10 +282,10 @@ async def log_operator_in(call: Call, body: OperatorLogin) -> Session:
 
 @operations.post("/v1/logout", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def log_out(call: Call) -> Ended:
-    """Log a browser out."""
-    _origin(call)
+    """End the login of a cookie or a token."""
+    if TOKEN_HEADER not in call.headers:
+        call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))  # Checks the origin.
     caller = await call.services.logins.of_cookie(call.headers)
-    call.response_headers.append((b"set-cookie", _cookie(call, "", 0)))
     if caller.session:
         await call.services.logins.log_out(caller)
     return Ended()
@@ -330,18 +359,24 @@ async def revoke_key(call: Call) -> Ended:
     return Ended()
 
 
-def _origin(call: Call, allowed: frozenset[str] | None = None) -> str:
-    """Return the origin of the page that the caller has open. Raises Problem for another site's."""
+def _origin(
+    call: Call, allowed: frozenset[str] | None = None, others: frozenset[str] = frozenset()
+) -> str:
+    """Return the origin of the page that the caller has open.
+
+    Raises Problem for another site's, unless that is one of `others`.
+    """
     allowed = allowed or call.services.settings.origins
     given = call.headers.get(b"origin")
     host = call.headers.get(b"host", b"").decode("latin-1").lower()
     origin = given.decode("latin-1").lower() if given else ""
     if not origin:
         origin = next((one for one in allowed if one.partition("://")[2] == host), "")
-    if origin not in allowed:
-        raise Problem(
-            403, "origin_not_allowed", "this address is none of the server's: add it to `urls`"
-        )
+    if origin not in allowed and origin not in others:
+        message = "this address is none of the server's: add it to `urls`"
+        if given:
+            message += ", or to `cors_origins` if it is another site's"
+        raise Problem(403, "origin_not_allowed", message)
     return origin
 
 

@@ -63,6 +63,9 @@ class Sockets(NamedTuple):
     is_cancel: Callable[[bytes, bytes], bool]
     """Returns whether a request counts as a cancel, by its method and its target."""
     fast_path: FastPath | None = None
+    backend_headers: frozenset[bytes] = frozenset()
+    admit_backend: Callable[[Mapping[bytes, bytes], bool], None] = lambda *_: None
+    """Raises Problem unless a request with one of those may run. Told whether it is a cancel."""
 
 
 class _Flow(FlowControl):
@@ -94,6 +97,7 @@ class WebProtocol(HttpToolsProtocol):
     _share: Share
     """Of the address that the newest request is from."""
     _is_proxy = False
+    """Whether the connection carries the requests of many clients. A backend's does, too."""
     _unthrottled_bytes = 0
     """How much more of this request is parsed without waiting for a turn."""
     _is_refused = False
@@ -210,6 +214,11 @@ class WebProtocol(HttpToolsProtocol):
         if hosts > 1 or (not hosts and parser.get_http_version() == "1.1"):
             # uvicorn checks this too, but it sees neither the fast path nor WebSockets.
             raise Problem(400, "http_invalid", "a request needs exactly one Host header")
+        if not self.sockets.backend_headers.isdisjoint(headers):
+            # Here it holds for all routes and WebSockets.
+            is_cancel = self.sockets.is_cancel(parser.get_method(), self.url)
+            self.sockets.admit_backend(headers, is_cancel)
+            self._is_proxy = True
         if self._is_proxy or self._slot.is_in_reserve:
             self._count_request(headers)
         self._in_head = False

@@ -82,7 +82,7 @@ class Call:
 
     def use(self, quota: Quota, count: float = 1) -> None:
         """Count more towards a quota of the caller's owner or address. Raises Problem."""
-        self.services.shares.of(self.caller, self.peer).take(quota, count)
+        self.services.take(quota, count, self.caller.account, self.headers, self.hop)
 
 
 def require_wallet(caller: Caller) -> None:

@@ -168,6 +168,8 @@ class StreamConnection(WSListener):
         socket = transport.underlying_transport.get_protocol()
         assert isinstance(socket, WebSocketProtocol)
         self._transport, self._socket = transport, socket
+        if (share := socket.slot.share) is not None:  # It may be a backend's.
+            self._meter.share, self._meter.processor = share, share.streams
         self._hub.connections.add(self)
         self._caller.add_done_callback(self._identified)
 
@@ -208,7 +210,7 @@ class StreamConnection(WSListener):
         elif message is None or self._transport is None:
             return
         elif message.is_text:
-            self._take(message.content)
+            self._take_text(message.content)
         else:
             self._charge_frame()
             self._refuse("json_invalid", "messages are JSON in text frames")
@@ -237,7 +239,7 @@ class StreamConnection(WSListener):
         if self._transport is None or caller.access is Access.PUBLIC:
             return
         services = self._hub.services
-        share = services.shares.of(caller, self._peer)
+        share = services.shares.of_account(caller.account) if caller.account else self._meter.share
         try:
             services.connections.assign(self._socket.slot, share, is_websocket=True)
         except Problem as problem:
@@ -273,6 +275,9 @@ class StreamConnection(WSListener):
     def _give_up(self) -> None:
         if self._transport is not None:
             self._transport.disconnect(graceful=False)
+
+    def _take_text(self, message: bytes) -> None:
+        self._take(message)
 
     def _take(self, message: bytes) -> None:
         self._charge_frame()

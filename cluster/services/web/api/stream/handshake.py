@@ -1,7 +1,7 @@
 """Who trades on a WebSocket: the key or the login of its handshake, for as long as that works.
 
 A signed handshake opens only one connection that may trade. Its signature covers no order, so a
-copy would be as good as the key.
+copy would be as good as the key. A page signs a message instead: see `login_message`.
 """
 
 import asyncio
@@ -11,6 +11,7 @@ from typing import Final
 
 from quorumbook.client import ClientError
 from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.stream.login_message import LoginMessage
 from quorumbook.cluster.services.web.transport.http.callers import Access, Caller
 from quorumbook.cluster.services.web.transport.http.problems import Problem
 
@@ -19,10 +20,16 @@ class Handshake:
     """The request that opened a connection, which says who trades on it."""
 
     def __init__(
-        self, services: Services, headers: Mapping[bytes, bytes], target: bytes, hop: str
+        self,
+        services: Services,
+        headers: Mapping[bytes, bytes],
+        target: bytes,
+        hop: str,
+        login: LoginMessage | None = None,
     ) -> None:
-        """Begin to find out who that is."""
+        """Begin to find out who that is. With `login`, only the first message says it."""
         self._services = services
+        self.login: Final = login
         # A command brings its own.
         self.headers: Final = {
             name: value
@@ -41,6 +48,14 @@ class Handshake:
         """The API key, once it is known that this connection may trade with it."""
         self._checking: asyncio.Task[Caller] | None = None
         self.identified: Final = asyncio.create_task(self._identify(target))
+
+    def take_login(self, message: bytes) -> None:
+        """Take the first message. `identified` says what becomes of it."""
+        assert self.login is not None
+        signed = self.login.take(message, self._services.logins)
+        if signed is not None:  # Ordered commands are signed together with it.
+            self.headers[b"x-api-key"] = signed.key.encode()
+            self.headers[b"x-signature"] = signed.signature.encode()
 
     def known_trader(self) -> Caller | None:
         """Return who trades, if their key was checked a moment ago."""
@@ -64,7 +79,12 @@ class Handshake:
 
     async def _identify(self, target: bytes) -> Caller:
         services = self._services
+        if self.login is not None:
+            return await services.logins.of_key(await self.login.key(), self.peer)
         caller = await services.logins.identify(self.headers, "GET", target, b"", self.peer)
+        origin = self.headers.get(b"origin", b"").decode("latin-1").lower()
+        if caller.session and origin and origin not in services.settings.origins:
+            raise Problem(403, "origin_not_allowed", "pages of other sites need an API key")
         if caller.key and caller.access >= Access.TRADE:
             self._is_copy = services.retries.first_key(self._name, self._mark) != self._mark
             if not self._is_copy:
@@ -74,7 +94,6 @@ class Handshake:
 
     async def _check(self) -> Caller:
         """Raise Problem unless this connection may trade at all."""
-        services = self._services
         try:
             caller = await self.identified
         except Problem as problem:
@@ -92,10 +111,6 @@ class Handshake:
                     "and sign a new address such as /v1/stream?nonce=123"
                 )
                 raise Problem(401, "signature_reused", message)
-        elif caller.session:
-            origin = self.headers.get(b"origin", b"").decode("latin-1").lower()
-            if origin and origin not in services.settings.origins:
-                raise Problem(403, "origin_not_allowed", "pages of other sites need an API key")
         return caller
 
 

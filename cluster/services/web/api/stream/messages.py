@@ -9,6 +9,7 @@ from msgspec import Meta
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.api.routes.account import Balances, Position
 from quorumbook.cluster.services.web.api.routes.scores import Score
+from quorumbook.cluster.services.web.api.stream.login_message import LoginAccepted, LoginChallenge
 from quorumbook.cluster.services.web.views.choices import row_of
 from quorumbook.cluster.services.web.views.market_views import Level, TickerView, Trade
 from quorumbook.cluster.services.web.views.order_views import OpenOrder
@@ -166,6 +167,6 @@ class Heartbeat(msgspec.Struct, frozen=True):
 
 MESSAGES: Final = (
     *(TickersMessage, BookSnapshot, BookUpdate, TradesMessage, LivePricesMessage, ScoresMessage),
-    *(AccountSnapshot, AccountUpdate, ErrorMessage, Heartbeat),
+    *(AccountSnapshot, AccountUpdate, ErrorMessage, Heartbeat, LoginChallenge, LoginAccepted),
 )
 """What the server sends, for the OpenAPI document."""

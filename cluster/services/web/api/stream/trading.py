@@ -57,6 +57,11 @@ class Trading:
         """Of commands, and of cancels after a disconnect. They outlive their connection."""
         self.is_stopping = False
 
+    def problem_for(self, error: BaseException) -> Problem:
+        """Return what an error outside any one command means for the client."""
+        assert isinstance(error, Exception)
+        return self.endpoints[orders.create_order].problem_for(error)
+
     async def finish(self, seconds: float) -> None:
         """Refuse new orders, and wait up to `seconds` for what runs."""
         self.is_stopping = True

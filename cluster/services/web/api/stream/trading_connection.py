@@ -7,10 +7,13 @@ from picows import WSCloseCode, WSTransport
 from quorumbook.cluster.services.web.api.stream.connection import StreamConnection
 from quorumbook.cluster.services.web.api.stream.handshake import Handshake
 from quorumbook.cluster.services.web.api.stream.hub import Hub
+from quorumbook.cluster.services.web.api.stream.login_message import LoginAccepted
+from quorumbook.cluster.services.web.api.stream.messages import encode
 from quorumbook.cluster.services.web.api.stream.order_messages import read_command
 from quorumbook.cluster.services.web.api.stream.trading import Trader
+from quorumbook.cluster.services.web.transport.http.callers import Caller
 from quorumbook.cluster.services.web.transport.http.fragments import text_frame
-from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.transport.http.problems import REJECTED, Problem
 
 
 class TradingConnection(StreamConnection):
@@ -45,11 +48,40 @@ class TradingConnection(StreamConnection):
         """Close, because the client has answered no ping."""
         self._end(Problem(408, "client_silent", "no ping was answered: your orders are cancelled"))
 
+    def on_ws_connected(self, transport: WSTransport) -> None:
+        """Begin, with the challenge if the client has asked for one."""
+        super().on_ws_connected(transport)
+        if self._handshake.login is not None:
+            self.write(text_frame(encode(self._handshake.login.challenge)))
+
     def on_ws_disconnected(self, transport: WSTransport) -> None:
         """End everything that this client follows."""
         super().on_ws_disconnected(transport)
         if self._trader is not None:
             self._trader.note_disconnect()
+
+    def _identified(self, task: asyncio.Task[Caller]) -> None:
+        super()._identified(task)
+        if self._handshake.login is None or task.cancelled():
+            return
+        error = task.exception()
+        if error is None:
+            self.write(text_frame(encode(LoginAccepted())))
+            return
+        problem = self._hub.trading.problem_for(error)
+        if problem.status == REJECTED:
+            self._end(problem)
+        else:
+            self._report(problem)
+            self.close(WSCloseCode.TRY_AGAIN_LATER, problem.code)
+
+    def _take_text(self, message: bytes) -> None:
+        login = self._handshake.login
+        if login is not None and login.is_awaited:
+            self._charge_frame()
+            self._handshake.take_login(message)
+        else:
+            self._take(message)
 
     def _take(self, message: bytes) -> None:
         command = read_command(message)

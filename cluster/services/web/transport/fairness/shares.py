@@ -1,7 +1,8 @@
 """Who counts as one client, and the quotas that each client has.
 
-A client is an owner or an address. An owner is a wallet with all its accounts, subaccounts, agents
-and API keys. Requests without an account count towards their IP address, or its /64 prefix in IPv6.
+A client is an owner, an address or a backend. An owner is a wallet with all its accounts,
+subaccounts, agents and API keys. Requests without an account count towards their IP address, or its
+/64 prefix in IPv6. Those of a backend that forwards no user count towards the backend.
 """
 
 import ipaddress
@@ -48,6 +49,7 @@ class Quota(StrEnum):
     CHAIN_CALLS = "chain_calls"
     FAILED_SIGNATURES = "failed_signatures"
     JOINS = "joins"
+    BACKEND_REQUESTS = "backend_requests"
 
 
 _RAISED: Final = (Quota.READS, Quota.WRITES)
@@ -60,6 +62,7 @@ _EXCESS: Final = {
     Quota.CHAIN_CALLS: "your requests have caused too many calls to the chain",
     Quota.FAILED_SIGNATURES: "you have sent too many wrong signatures",
     Quota.JOINS: "too many people have joined just now",
+    Quota.BACKEND_REQUESTS: "this backend sends too many requests",
 }
 
 
@@ -177,6 +180,8 @@ class Shares:
         self._of_address = _rates_of_address(self._of_owner)
         self._known: OrderedDict[Hashable, Share] = OrderedDict()
         self._raised: set[Share] = set()
+        self._backends: dict[str, Share] = {}
+        """They are never forgotten, or a backend with many users would get full quotas again."""
 
     def set_factors(self, factors: Mapping[int, int]) -> None:
         """Raise the rates of the owners of these accounts, and reset those of all others."""
@@ -205,6 +210,13 @@ class Shares:
     def of_address(self, peer: str) -> Share:
         """Return the share of an IP address."""
         return self._find(_network_of(peer) if ":" in peer else peer, self._of_address)
+
+    def of_backend(self, name: str) -> Share:
+        """Return the share of one of the operators' backends."""
+        if name not in self._backends:
+            rates = _rates_of_backend(self._of_address, self.settings.backend_factor)
+            self._backends[name] = Share(self, f"backend {name}", rates)
+        return self._backends[name]
 
     def bucket_of_socket(self) -> TokenBucket:
         """Return a new bucket for the reads of one WebSocket."""
@@ -264,6 +276,15 @@ def _rates_of_address(of_owner: dict[Quota, Rate]) -> dict[Quota, Rate]:
         Quota.READS: reads._replace(burst=reads.burst * _READ_BURSTS_OF_ADDRESS),
         Quota.CHAIN_CALLS: of_owner[Quota.CHAIN_CALLS].times(_CHAIN_USERS_OF_ADDRESS),
         Quota.JOINS: Rate.hourly(UNINVITED_AN_HOUR),
+    }
+
+
+def _rates_of_backend(of_address: dict[Quota, Rate], factor: int) -> dict[Quota, Rate]:
+    rates = {quota: rate.times(factor) for quota, rate in of_address.items()}
+    cores = of_address[Quota.PROCESSOR]
+    return rates | {
+        Quota.PROCESSOR: cores.times(max(1, min(factor, _RAISED_CORES_MAX / cores.a_second))),
+        Quota.BACKEND_REQUESTS: rates[Quota.READS],
     }
 
 

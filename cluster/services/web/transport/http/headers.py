@@ -66,13 +66,13 @@ class Proxies:
 
     def _read(self, hop: str) -> tuple[str, bool]:
         """Return a hop's address, and whether it is a trusted proxy."""
-        address = _read_address(hop)
+        address = read_address(hop)
         if address is None:
             return UNKNOWN_ADDRESS, False
         return str(address), any(address in one for one in self._networks)
 
 
-def _read_address(hop: str) -> IPv4Address | IPv6Address | None:
+def read_address(hop: str) -> IPv4Address | IPv6Address | None:
     """Return the address in `1.2.3.4`, `1.2.3.4:80`, `::1`, `[::1]` or `[::1]:80`."""
     text = hop.strip('"')
     with suppress(ValueError):

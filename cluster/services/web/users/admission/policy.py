@@ -9,6 +9,12 @@ from quorumbook.client.queries import Queries
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.services.web.settings.countries import COUNTRIES
 from quorumbook.cluster.services.web.settings.web_settings import WebSettings
+from quorumbook.cluster.services.web.transport.http.backends import (
+    USER_COUNTRY,
+    USER_IP,
+    USER_REGION,
+    Backends,
+)
 from quorumbook.cluster.services.web.transport.http.callers import Caller
 from quorumbook.cluster.services.web.transport.http.headers import Proxies
 from quorumbook.cluster.services.web.transport.http.problems import Problem, not_found
@@ -49,7 +55,9 @@ class Place(NamedTuple):
 class Admission:
     """The settings under `[access]` and the traders' own breaks, applied."""
 
-    def __init__(self, settings: WebSettings, store: Store, queries: Queries) -> None:
+    def __init__(
+        self, settings: WebSettings, store: Store, queries: Queries, backends: Backends
+    ) -> None:
         """Read the terms and the list. Raises ConfigError."""
         given = settings.access
         self.terms: Final = (
@@ -62,6 +70,7 @@ class Admission:
         self._country_header = given.country_header.lower().encode()
         self._region_header = given.region_header.lower().encode()
         self._is_proxy = Proxies(settings.proxies).includes
+        self._backends = backends
         self._queries = queries
         self._has_settings = bool(given.terms or given.block_list or self._places)
         self._wallets: dict[int, bytes] = {}
@@ -97,16 +106,24 @@ class Admission:
         if country in self._places or f"{country}-{region}" in self._places:
             return "country_blocked"
         is_unknown = not country or (not region and country in self._with_regions)
-        return "country_unknown" if is_unknown and self._blocks_unknown else ""
+        # Or a backend could lift every block by leaving its users out.
+        hides_user = USER_IP not in request.headers and self._backends.name_of(request.headers)
+        return "country_unknown" if is_unknown and (self._blocks_unknown or hides_user) else ""
 
     def place_of(self, request: Request) -> Place:
-        """Return what a trusted proxy says. Anybody else's headers count as missing."""
-        if not self._country_header or not self._is_proxy(request.hop):
+        """Return what a backend or a trusted proxy says. Others' headers count as missing."""
+        if self._backends.name_of(request.headers):  # A proxy knows only where the backend is.
+            if USER_IP not in request.headers:
+                return Place()
+            country_header, region_header = USER_COUNTRY, USER_REGION
+        elif self._country_header and self._is_proxy(request.hop):
+            country_header, region_header = self._country_header, self._region_header
+        else:
             return Place()
-        country = _last_value(request.headers, self._country_header)
+        country = _last_value(request.headers, country_header)
         if country not in COUNTRIES:
             return Place()
-        region = _last_value(request.headers, self._region_header)
+        region = _last_value(request.headers, region_header)
         return Place(country, region.removeprefix(f"{country}-"))
 
     async def wallet_of(self, caller: Caller) -> bytes:

@@ -47,6 +47,7 @@ from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
 COOKIE: Final = "quorumbook_login"
+TOKEN_HEADER: Final = b"x-login-token"
 _OWN_COOKIE: Final = re.compile(rb"(?:^|;)\s{0,8}%b=([^;]*)" % COOKIE.encode())
 TOKEN_SECONDS: Final = 600
 """For the operator to open the address that the command line has printed."""
@@ -408,7 +409,9 @@ def operator_token(key: ServerKey, name: str, expires_at: str) -> bytes:
 
 
 def cookie_of(headers: Mapping[bytes, bytes]) -> str:
-    """Return the token in a request's cookie, "" for none."""
+    """Return the token of a request's login, "" for none. One without a cookie has a header."""
+    if TOKEN_HEADER in headers:
+        return headers[TOKEN_HEADER].decode("latin-1")
     found = _OWN_COOKIE.search(headers.get(b"cookie", b""))
     return found[1].decode("latin-1").rstrip() if found else ""
 

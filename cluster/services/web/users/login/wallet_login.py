@@ -4,13 +4,14 @@ import re
 import time
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from quorumbook.cluster.services.web.settings.site.settings import DEFAULT_NAME
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.users.login.server_key import ServerKey
 from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 from quorumbook.node.wallet.keccak import keccak
+from quorumbook.node.wallet.registration import type_hash
 from quorumbook.node.wallet.signature import V_FIRST, SignatureError, signer
 
 CHALLENGE_SECONDS: Final = 300
@@ -37,6 +38,12 @@ _FORM: Final = re.compile(
 """The lines of `_TEXT`. No part can match a line break, so matching takes linear time."""
 _STATEMENT_CHARACTERS: Final = re.compile(r"[A-Za-z0-9 ._~:/?#\[\]@!$&'()*+,;=-]+")
 """All that EIP-4361 allows. With another one, wallets no longer check the domain."""
+_DOMAIN: Final = {"name": "Quorumbook login", "version": "1"}
+_TYPES: Final = {
+    "EIP712Domain": (("name", "string"), ("version", "string")),
+    "Login": (("message", "string"),),
+}
+"""For signers that sign only typed data. The text names the site and the chain."""
 IsValidSignature = Callable[[bytes, bytes, bytes], Awaitable[bool]]
 """Asks a contract wallet (ERC-1271) whether it has signed a digest."""
 
@@ -92,6 +99,7 @@ async def check_answer(
     is_valid: IsValidSignature | None,
     *,
     site: str = DEFAULT_NAME,
+    is_typed: bool = False,
 ) -> SignedIn:
     """Return who has signed one of our texts. Raises Problem."""
     found = _FORM.fullmatch(message) if len(message) <= MESSAGE_CHARACTERS_MAX else None
@@ -110,7 +118,7 @@ async def check_answer(
         raise wrong
     if time.time() > own.expires_at:
         raise Problem(401, "challenge_expired", "the message has expired: ask for a new one")
-    digest = text_digest(message)
+    digest = typed_digest(message) if is_typed else text_digest(message)
     try:
         raw = bytes.fromhex(signature.removeprefix("0x"))
     except ValueError as error:
@@ -125,6 +133,25 @@ def text_digest(text: str) -> bytes:
     """Return the 32 bytes that a wallet signs for a text, with `personal_sign` (EIP-191)."""
     content = text.encode()
     return keccak(f"\x19Ethereum Signed Message:\n{len(content)}".encode() + content)
+
+
+def typed_data(text: str) -> dict[str, Any]:
+    """Return a text as the argument of a wallet's `eth_signTypedData_v4`."""
+    types = {
+        title: [{"name": name, "type": kind} for name, kind in fields]
+        for title, fields in _TYPES.items()
+    }
+    return {"types": types, "primaryType": "Login", "domain": _DOMAIN, "message": {"message": text}}
+
+
+def typed_digest(text: str) -> bytes:
+    """Return the 32 bytes that a wallet signs for `typed_data` (EIP-712)."""
+
+    def hashed(title: str, *texts: str) -> bytes:
+        words = (keccak(one.encode()) for one in texts)
+        return keccak(type_hash(title, _TYPES[title]) + b"".join(words))
+
+    return keccak(b"\x19\x01" + hashed("EIP712Domain", *_DOMAIN.values()) + hashed("Login", text))
 
 
 def read_address(text: str) -> bytes:

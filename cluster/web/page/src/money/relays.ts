@@ -1,5 +1,6 @@
 // Deposits and transfers that take one signature and no ETH. The browser keeps each until its outcome is known.
 import { msg, str } from '@lit/localize';
+import { isPaymentAsAsked } from '../../../typescript/src/signed-terms';
 import { withTerms } from '../frame/access';
 import { Failure, get, post } from '../state/api';
 import { isClockSet, now } from '../state/clock';
@@ -16,10 +17,6 @@ import { vault } from './vault-address';
 import { refusalWords } from '../text/rejections';
 
 export type WalletView = Schemas['WalletView'];
-
-type Prepared = Schemas['PreparedRelay'] & {
-  typed_data: { primaryType: string; message: { to: string; value: string } };
-};
 
 type Relay = Schemas['Relay'];
 
@@ -97,15 +94,6 @@ export async function readWallet(): Promise<WalletView> {
   return view;
 }
 
-function check({ primaryType, message }: Prepared['typed_data'], amount: Decimal, to?: string): void {
-  const [whole, part = ''] = amount.split('.');
-  const isAsAsked =
-    primaryType === (to ? 'TransferWithAuthorization' : 'ReceiveWithAuthorization') &&
-    message.to.toLowerCase() === (to ?? vault()).toLowerCase() &&
-    message.value === String(BigInt(whole + part.padEnd(6, '0')));
-  if (!isAsAsked) throw new Error(msg('The server has prepared another payment than yours. Nothing was signed.'));
-}
-
 async function sign(wallet: Wallet, whose: string, typed: object): Promise<unknown> {
   if (wallet === passkeyWallet)
     return (await (await onDemand(import('../wallet/passkey'))).unlock(whose)).signData(typed);
@@ -118,7 +106,8 @@ export async function pay(wallet: Wallet, amount: Decimal, to?: string): Promise
   const whose = owner();
   forgetNews();
   const prepared = await withTerms(() => post('/v1/relays/prepare', { amount, to }));
-  check(prepared.typed_data as Prepared['typed_data'], amount, to);
+  if (!isPaymentAsAsked(prepared.typed_data, { amount, to: to ?? vault(), isDeposit: !to }))
+    throw new Error(msg('The server has prepared another payment than yours. Nothing was signed.'));
   const signature = await sign(wallet, whose, prepared.typed_data);
   const { authorization } = prepared;
   const payment: Payment = { authorization, signature, amount, to, signedAt: now(), wait: 'waiting' };

@@ -1,5 +1,6 @@
 // Approvals: what the wallet allows this exchange's server to do for its account.
 import { msg } from '@lit/localize';
+import { isApprovalAsAsked } from '../../../typescript/src/signed-terms';
 import { Failure, get, post, remove } from '../state/api';
 import { now } from '../state/clock';
 import type { Market, NewOrder, Schemas } from '../state/contract';
@@ -16,8 +17,6 @@ import { stored } from '../state/storage';
 export type Approval = Schemas['Approval'];
 
 type Approvals = Schemas['Approvals'];
-
-type Prepared = Schemas['PreparedApproval'] & { typed_data: { message: Record<string, unknown> } };
 
 export const PROPOSED = { budget: 500, days: 90 };
 export const DAY_MS = 86_400_000;
@@ -51,23 +50,6 @@ export async function loadApprovals(): Promise<Approvals> {
   return value;
 }
 
-/** A passkey does not show what it signs, so the page checks that the server asks for no more than was entered. */
-function checkTerms(
-  message: Record<string, unknown>,
-  terms: { budget?: string; expires_at?: number; slot?: number | 'new'; deposit?: string },
-): void {
-  const isWithin =
-    message.account === 0 &&
-    (terms.slot === 'new' ? Number(message.slot) > 0 : message.slot === (terms.slot ?? 0)) &&
-    // No budget limits what is lost of a subaccount.
-    message.ownSubaccount === (terms.deposit !== undefined) &&
-    Number(message.moveToSubaccountUsdc) === Number(terms.deposit ?? 0) &&
-    Number(message.budgetUsdc) === Number(terms.budget) &&
-    Number(message.periodSeconds) * 1_000 >= DAY_MS &&
-    Math.abs(Number(message.expiry) / 1e6 - Number(terms.expires_at)) < 1_000;
-  if (!isWithin) throw new Error(msg('The server has prepared another approval than yours. Nothing was signed.'));
-}
-
 /**
  * Has the wallet approve the terms of `POST /v1/approvals/prepare`: with one signature, or with a transaction if it signs
  * by its own code. `sent` is called when that transaction waits for the exchange.
@@ -76,7 +58,9 @@ export async function approve(wallet: Wallet, terms: object, sent?: () => void):
   const owner = exchange.session!.address!;
   const prepared = await post('/v1/approvals/prepare', terms);
   const { approval, chain_id: chain, transaction } = prepared;
-  if (wallet === passkeyWallet) checkTerms((prepared as Prepared).typed_data.message, terms);
+  // A passkey does not show what it signs, so the page checks that the server asks for no more than was entered.
+  if (wallet === passkeyWallet && !isApprovalAsAsked(prepared.typed_data, terms))
+    throw new Error(msg('The server has prepared another approval than yours. Nothing was signed.'));
   if (chain) await prepareWallet(wallet, owner, chain);
   if (chain && transaction && signsByCode()) {
     const done = await approveByTransaction(wallet, prepared, sent);

@@ -1,0 +1,248 @@
+// From a wallet with USDC to an API key that trades. It stores nothing: the chain and the exchange know what is done.
+import { ApiError, type Status } from './errors.js';
+import { pause } from './pause.js';
+import { sha256 } from './platform.js';
+import { isApprovalAsAsked, isPaymentAsAsked, isSameHex } from './signed-terms.js';
+import type { ApiKey } from './signing.js';
+import type { Answer, Input, Method, Path, Schemas } from './types.js';
+
+/** An account or a wallet client of viem fits as it is. The typed data is that of `eth_signTypedData_v4`. */
+export type Signer = ({ address: string } | { account: { address: string } | undefined }) & {
+  signTypedData(typedData: any): Promise<string>;
+  /** Gets `{ message }`. Outside a backend, the login prefers it, because wallets then check the site. */
+  signMessage?(text: any): Promise<string>;
+};
+
+export interface Onboarding {
+  signer: Signer;
+  /** USDC that the wallet holds, such as `'25'`. Leave it out for a wallet that has an account. */
+  deposit?: string;
+  /** A wallet pays once for each name, whatever the amount is. Use a new one to top up. Default: `'first'`. */
+  depositId?: string;
+  /** The most that the user's orders may cost in a day. */
+  budget: string;
+  /** How long the approval lasts. Default: 90. */
+  days?: number;
+  /** Whether the approval lets the server ask for withdrawals to the wallet. Default: true. */
+  mayWithdraw?: boolean;
+  /** The version of the exchange's terms that the user has read and accepted. */
+  acceptTerms?: string;
+  /** By default the key reads and trades, and ends with the approval. */
+  key?: Omit<Schemas['KeyRequest'], 'slot'>;
+  /** The vault's address. With it, not even a server that lies about its vault gets a signature for another. */
+  vault?: string;
+  signal?: AbortSignal;
+}
+
+export interface Onboarded {
+  address: string;
+  account: number;
+  key: ApiKey;
+  approval: Schemas['Approval'];
+  /** `isNew` is false if an earlier call has paid this `depositId`. */
+  deposit: { isNew: boolean; transaction: string | null } | null;
+}
+
+/** What `Client` lends to it. */
+export interface Connection {
+  send(method: string, path: string, body: unknown, login: Record<string, string>): Promise<unknown>;
+  /** Which the text of the login must name. */
+  origin: string;
+  isBackend: boolean;
+}
+
+type Vault = Schemas['VaultView'];
+type Fields = Record<string, unknown>;
+
+const DAY_MS = 86_400_000;
+/** A signed deposit expires after ten minutes. */
+const RELAY_MS = 11 * 60_000;
+/** Beyond twice the time that the exchange names for a deposit. */
+const CREDIT_MS = 2 * 60_000;
+const FIRST_PAUSE_MS = 250;
+const LONGEST_PAUSE_MS = 10_000;
+
+export async function onboard(connection: Connection, terms: Onboarding): Promise<Onboarded> {
+  const wallet = new Wallet(connection, terms);
+  const hadAccount = await wallet.logIn();
+  try {
+    if (!hadAccount && terms.deposit === undefined)
+      throw failure('rejected', 'account_missing', 'this wallet has no account yet: give a deposit, which opens it');
+    if (terms.acceptTerms !== undefined) await wallet.acceptTerms(terms.acceptTerms);
+    const deposit = terms.deposit === undefined ? null : await wallet.deposit(terms.deposit, hadAccount);
+    const approval = await wallet.approve();
+    return {
+      address: wallet.address,
+      account: approval.account,
+      key: await wallet.newKey(approval),
+      approval,
+      deposit,
+    };
+  } finally {
+    await wallet.logOut();
+  }
+}
+
+class Wallet {
+  readonly address: string;
+  readonly #connection: Connection;
+  readonly #terms: Onboarding;
+  #login: Record<string, string> = {};
+
+  constructor(connection: Connection, terms: Onboarding) {
+    const { signer, deposit, depositId, budget, days = 1 } = terms;
+    const address = 'address' in signer ? signer.address : signer.account?.address;
+    if (!address) throw new TypeError('signer needs an address or an account');
+    // A mistake that only the server found would come after the deposit.
+    for (const amount of [budget, deposit ?? '1'])
+      if (typeof amount !== 'string' || !/^\d{1,12}(\.\d{1,6})?$/.test(amount))
+        throw new TypeError("budget and deposit are texts with up to six decimals, such as '25.50'");
+    if (!(days > 0 && days <= 3_660)) throw new TypeError('days is a number above 0, and up to 3,660');
+    if (depositId !== undefined && (typeof depositId !== 'string' || deposit === undefined))
+      throw new TypeError('depositId is a text, and needs a deposit');
+    [this.address, this.#connection, this.#terms] = [address, connection, terms];
+  }
+
+  /** Returns whether the wallet has an account. */
+  async logIn(): Promise<boolean> {
+    const { signer } = this.#terms;
+    const { origin, isBackend } = this.#connection;
+    const { message } = await this.#ask('post', '/v1/login/challenge', { address: this.address });
+    const [first, address] = message.split('\n');
+    const isForUs = first === `${new URL(origin).host} wants you to sign in with your Ethereum account:`;
+    if (!isForUs || !isSameHex(address, this.address)) throw notAsAsked('login');
+    const signed = signer.signMessage && !isBackend ? 'text' : 'typed_data';
+    const signature = await (signed === 'text'
+      ? signer.signMessage!({ message })
+      : signer.signTypedData(typedLogin(message)));
+    const session = await this.#ask('post', '/v1/login', { message, signature, signed, cookie: false });
+    this.#login = { 'X-Login-Token': session.token!, 'X-CSRF-Token': session.csrf_token! };
+    return session.account !== null;
+  }
+
+  /** A login that cannot be ended now expires by itself, and nobody has its token. */
+  async logOut(): Promise<void> {
+    await this.#ask('post', '/v1/logout').catch(() => undefined);
+  }
+
+  async acceptTerms(version: string): Promise<void> {
+    await this.#ask('post', '/v1/terms', { version });
+  }
+
+  /** Returns once the exchange has credited the deposit. */
+  async deposit(amount: string, hadAccount: boolean): Promise<NonNullable<Onboarded['deposit']>> {
+    const { vault } = await this.#ask('get', '/v1/status');
+    if (!vault) throw failure('rejected', 'vault_missing', 'this exchange has no vault, so it takes no deposits');
+    if (this.#terms.vault && !isSameHex(vault.address, this.#terms.vault)) throw notAsAsked('vault');
+    const relay = await this.#pay(vault, amount);
+    const isCredited = async (): Promise<boolean> =>
+      (hadAccount || (await this.#ask('get', '/v1/session')).account !== null) &&
+      (!relay || (await this.#ask('get', '/v1/wallet')).booked_entry >= relay.entry!);
+    await this.#until(isCredited, 2_000 * vault.deposit_seconds + CREDIT_MS);
+    return { isNew: Boolean(relay), transaction: relay?.transaction ?? null };
+  }
+
+  /** Returns the approval of slot 0. One with these terms and most of its time left needs no new signature. */
+  async approve(): Promise<Schemas['Approval']> {
+    const { signer, budget, days = 90, mayWithdraw = true } = this.#terms;
+    const [{ data }, { time }] = await Promise.all([this.#ask('get', '/v1/approvals'), this.#ask('get', '/v1/time')]);
+    // The server's time could make an approval last longer than was asked for, and a wrong clock only shorter.
+    const lifetime = Math.round(days * DAY_MS);
+    const asked = { budget, may_withdraw: mayWithdraw, expires_at: Math.min(time, Date.now()) + lifetime };
+    const known = data.find(
+      (one) =>
+        one.slot === 0 &&
+        one.state === 'active' &&
+        Number(one.budget) === Number(budget) &&
+        one.period_seconds * 1_000 === DAY_MS &&
+        one.may_withdraw === mayWithdraw &&
+        one.expires_at > asked.expires_at - lifetime / 2 &&
+        one.expires_at < asked.expires_at + 60_000,
+    );
+    if (known) return known;
+    const { approval, typed_data: typed } = await this.#ask('post', '/v1/approvals/prepare', asked);
+    const isOurs = !this.#terms.vault || isSameHex((typed.domain as Fields).verifyingContract, this.#terms.vault);
+    if (!isOurs || !isApprovalAsAsked(typed, asked)) throw notAsAsked('approval');
+    return this.#ask('post', '/v1/approvals', { approval, signature: await signer.signTypedData(typed) });
+  }
+
+  async newKey({ expires_at }: Schemas['Approval']): Promise<ApiKey> {
+    const terms: Schemas['KeyRequest'] = { scopes: ['read', 'trade'], expires_at, ...this.#terms.key };
+    const { key, secret } = await this.#ask('post', '/v1/api-keys', terms);
+    return { id: key.id, secret };
+  }
+
+  /** Returns the deposit once it is in a block; nothing if an earlier call has paid it. */
+  async #pay(vault: Vault, amount: string): Promise<Schemas['Relay'] | undefined> {
+    // USDC takes a nonce once, so no number of signatures can pay it twice.
+    const nonce = `0x${sha256(`Quorumbook deposit ${vault.address.toLowerCase()} ${this.#terms.depositId ?? 'first'}`)}`;
+    let prepared: Schemas['PreparedRelay'];
+    try {
+      prepared = await this.#ask('post', '/v1/relays/prepare', { amount, nonce });
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'authorization_used') return undefined;
+      throw error;
+    }
+    const { authorization, typed_data: typed } = prepared;
+    const isAsAsked =
+      isPaymentAsAsked(typed, { amount, to: vault.address, isDeposit: true }) &&
+      isSameHex((typed.message as Fields).nonce, nonce) &&
+      Number((typed.domain as Fields).chainId) === vault.chain_id;
+    if (!isAsAsked) throw notAsAsked('deposit');
+    const signature = await this.#terms.signer.signTypedData(typed);
+    const relay = await this.#until(async () => {
+      const found = await this.#ask('post', '/v1/relays', { authorization, signature });
+      return (found.state === 'done' || found.state === 'failed') && found;
+    }, RELAY_MS);
+    if (relay.state === 'failed') throw failure('rejected', relay.code!, relay.message!);
+    return relay;
+  }
+
+  /** Asks until there is a result, also through an outage. */
+  async #until<T>(look: () => Promise<T | false>, limitMs: number): Promise<T> {
+    const began = performance.now();
+    for (;;) {
+      let cause: ApiError | undefined;
+      try {
+        const found = await look();
+        if (found) return found;
+      } catch (error) {
+        if (!(error instanceof ApiError) || error.status === 'rejected') throw error;
+        cause = error;
+      }
+      const waited = performance.now() - began;
+      if (waited > limitMs)
+        throw failure('unknown', 'deposit_pending', 'the deposit is not credited yet: call onboard again', cause);
+      const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(FIRST_PAUSE_MS, waited / 4));
+      await pause(Math.max(pauseMs, cause?.retryAfterMs ?? 0), this.#terms.signal);
+    }
+  }
+
+  #ask<M extends Method, P extends Path<M>>(
+    method: M,
+    path: P,
+    body?: Input<M, P>['body' & keyof Input<M, P>],
+  ): Promise<Answer<M, P>> {
+    return this.#connection.send(method.toUpperCase(), path, body, this.#login) as Promise<Answer<M, P>>;
+  }
+}
+
+/** It is made here, so that a login can be nothing else. */
+const typedLogin = (message: string): object => ({
+  types: {
+    EIP712Domain: [
+      { name: 'name', type: 'string' },
+      { name: 'version', type: 'string' },
+    ],
+    Login: [{ name: 'message', type: 'string' }],
+  },
+  primaryType: 'Login',
+  domain: { name: 'Quorumbook login', version: '1' },
+  message: { message },
+});
+
+const failure = (status: Status, code: string, message: string, cause?: unknown): ApiError =>
+  new ApiError({ status, code, message }, undefined, cause);
+
+const notAsAsked = (what: string): ApiError =>
+  failure('rejected', 'not_as_asked', `the server names another ${what} than yours, so it was not signed`);

@@ -1,0 +1,86 @@
+// A backend onboards wallets of viem, each of which holds 100 USDC. Arguments: URL TOKEN KEY KEY KEY.
+import assert from 'node:assert/strict';
+import { ApiError, Client, type Onboarded, type Signer } from 'quorumbook';
+import { createWalletClient, http } from 'viem';
+import { privateKeyToAccount } from 'viem/accounts';
+
+const [url, backendToken, ...secrets] = process.argv.slice(2);
+const [first, second, third] = secrets.map((secret) => privateKeyToAccount(secret as `0x${string}`));
+const user = { ip: '198.51.100.7', country: 'NZ' };
+const backend = new Client({ url, backendToken, user, retries: 0 });
+const terms = { deposit: '25', budget: '500', acceptTerms: '1' };
+const cashOf = async ({ key }: Onboarded) => Number((await new Client({ url, key }).get('/v1/balances')).cash);
+const realFetch = fetch;
+
+let signed: string[] = [];
+const onlyTypedData: Signer = {
+  address: first.address,
+  signTypedData: (typed) => (signed.push(typed.primaryType), first.signTypedData(typed)),
+};
+
+// Blocks and terms judge the user.
+const abroad = new Client({ url, backendToken, user: { ...user, country: 'US' } });
+await assert.rejects(abroad.onboard({ signer: first, ...terms }), { code: 'country_blocked' });
+await assert.rejects(backend.onboard({ signer: second, deposit: '25', budget: '5' }), { code: 'terms_not_accepted' });
+await assert.rejects(backend.onboard({ signer: first, budget: '5' }), { code: 'account_missing' });
+const impostor = new Client({ url, backendToken: `backend_${'0'.repeat(64)}`, user });
+await assert.rejects(impostor.onboard({ signer: first, ...terms }), { code: 'backend_invalid' });
+await assert.rejects(impostor.stream(), { code: 'backend_invalid' });
+
+// Nothing is signed that the server has changed.
+async function refusesLie(path: string, lie: (answer: any) => void, unsigned: string): Promise<void> {
+  globalThis.fetch = async (address, options) => {
+    const response = await realFetch(address, options);
+    if (!String(address).endsWith(path)) return response;
+    const answer = await response.json();
+    lie(answer);
+    return Response.json(answer);
+  };
+  signed = [];
+  const attempt = backend.onboard({ signer: onlyTypedData, ...terms, mayWithdraw: false });
+  await assert.rejects(attempt, { code: 'not_as_asked' });
+  assert.ok(!signed.includes(unsigned), signed.join());
+  globalThis.fetch = realFetch;
+}
+await refusesLie('/challenge', (answer) => (answer.message = `other.${answer.message}`), 'Login');
+for (const change of [{ value: '99000000' }, { to: second.address }, { nonce: `0x${'1'.repeat(64)}` }])
+  await refusesLie('/relays/prepare', (one) => Object.assign(one.typed_data.message, change), 'ReceiveWithAuthorization');
+for (const change of [{ budgetUsdc: '501' }, { rights: 'withdraw' }, { periodSeconds: '1' }])
+  await refusesLie('/approvals/prepare', (one) => Object.assign(one.typed_data.message, change), 'Approval');
+
+// The attempts above have paid. A repeat signs only what is missing, and another name tops up.
+signed = [];
+const done = await backend.onboard({ signer: onlyTypedData, ...terms });
+assert.deepEqual([signed, done.deposit?.isNew, await cashOf(done)], [['Login', 'Approval'], false, 25]);
+signed = [];
+const more = await backend.onboard({ signer: onlyTypedData, ...terms, deposit: '10.5', depositId: 'second' });
+assert.deepEqual([signed, more.deposit?.isNew, await cashOf(more)], [['Login', 'ReceiveWithAuthorization'], true, 35.5]);
+assert.equal(more.account, done.account);
+
+// The answer of each write is lost once, and the call ends there.
+const lost = new Set<string>();
+let result: Onboarded | undefined;
+while (!result) {
+  const ending = new AbortController();
+  globalThis.fetch = async (address, options) => {
+    const response = await realFetch(address, options);
+    const path = new URL(String(address)).pathname;
+    if (options?.method !== 'POST' || lost.has(path) || path === '/v1/logout') return response;
+    lost.add(path);
+    ending.abort('lost');
+    throw new Error('lost');
+  };
+  result = await backend.onboard({ signer: second, ...terms, signal: ending.signal }).catch((error) => {
+    assert.equal(error instanceof ApiError ? error.code : error, 'lost');
+    return undefined;
+  });
+}
+globalThis.fetch = realFetch;
+assert.ok(['/v1/login', '/v1/relays', '/v1/approvals', '/v1/api-keys'].every((path) => lost.has(path)));
+assert.equal(await cashOf(result), 25);
+
+// A wallet client fits too, also without a backend, and two calls at once pay once.
+const signer = createWalletClient({ account: third, transport: http(url) });
+const both = await Promise.allSettled([backend.onboard({ signer, ...terms }), backend.onboard({ signer, ...terms })]);
+assert.ok(both.some(({ status }) => status === 'fulfilled'));
+assert.equal(await cashOf(await new Client({ url }).onboard({ signer, budget: '500' })), 25);
