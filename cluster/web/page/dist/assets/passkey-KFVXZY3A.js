@@ -1,0 +1,1 @@
+import{a,b,c,d}from"./chunk-26XO76EY.js";import"./chunk-XXXFLSO4.js";import"./chunk-IVD5BUGN.js";import"./chunk-V7LE6ZEI.js";import"./chunk-QR4VDYGK.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

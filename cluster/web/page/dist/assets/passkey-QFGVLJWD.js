@@ -1,1 +1,0 @@
-import{a,b,c,d}from"./chunk-4TYFQBCM.js";import"./chunk-OK5QKUSV.js";import"./chunk-IVD5BUGN.js";import"./chunk-UXIP7TY4.js";import"./chunk-QR4VDYGK.js";export{a as Unsupported,b as createPasskey,d as request,c as unlock};

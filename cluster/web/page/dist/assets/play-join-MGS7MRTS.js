@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i}from"./chunk-DW7GSHEI.js";import"./chunk-UXIP7TY4.js";import"./chunk-QR4VDYGK.js";export{b as CHAT_APP,h as JoinDialog,i as PlayPanel,a as STORED,e as getGrant,f as joinAtOnce,d as knownWallet,c as newWallet,g as openDialog};

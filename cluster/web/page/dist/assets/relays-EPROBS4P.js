@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h,i,j}from"./chunk-MT2M3CXS.js";import"./chunk-UXIP7TY4.js";import"./chunk-QR4VDYGK.js";export{c as forgetNews,g as isHeld,e as isPaying,b as lastNews,j as pay,d as payments,i as readWallet,h as sendAgain,f as sentence,a as walletView};

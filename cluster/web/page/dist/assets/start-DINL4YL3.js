@@ -1,1 +1,0 @@
-import{h as o,s as t}from"./chunk-QR4VDYGK.js";t().then(()=>{document.querySelector(".old-browser").textContent=o("This browser is too old to show the page correctly. Update it before you bet.")}).then(()=>import("./main-V5LZ5I3D.js")).catch(e=>{throw document.querySelector("quorumbook-page").textContent=o("A part of this page did not load. Load the page again."),e});

@@ -1,1 +1,0 @@
-import{a}from"./chunk-WQXCA5F5.js";import"./chunk-MGQKHJ5Y.js";import"./chunk-UXIP7TY4.js";import"./chunk-QR4VDYGK.js";export{a as WalletAddress};
