@@ -18,7 +18,7 @@ import structlog
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.runtime.catalogue.reward_terms import Settings, read_settings
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.runtime.chain.reward_wallet import FinalPayments, Holdings, RewardWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import FinalPayments, Holdings, PayingWallet
 from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.runtime.output.console import usdc
@@ -44,11 +44,11 @@ class VaultPayer:
     """Several may run on one database, also with different wallets."""
 
     def __init__(
-        self, open_wallet: Callable[[], RewardWallet], store: Store, status: PayerStatus
+        self, open_wallet: Callable[[], PayingWallet], store: Store, status: PayerStatus
     ) -> None:
         """Call `open_wallet` in a thread, until it succeeds."""
         self._open_wallet = open_wallet
-        self._wallet: RewardWallet | None = None
+        self._wallet: PayingWallet | None = None
         self._store = store
         self._status = status
         self._idle_until = float("-inf")
@@ -86,12 +86,12 @@ class VaultPayer:
         self._idle(wallet)
         return False
 
-    def _idle(self, wallet: RewardWallet) -> None:
+    def _idle(self, wallet: PayingWallet) -> None:
         """Leave the chain alone for a while, because providers count calls."""
         if not wallet.is_development:
             self._idle_until = time.monotonic() + IDLE_SECONDS
 
-    async def _copy_payments(self, wallet: RewardWallet, settings: Settings) -> int:
+    async def _copy_payments(self, wallet: PayingWallet, settings: Settings) -> int:
         """Copy all final payments; return the last inbox entry that was read."""
 
         def place(transaction: Transaction) -> tuple[int, list[bytes]]:
@@ -112,7 +112,7 @@ class VaultPayer:
             if not found.has_more:
                 return found.cursor
 
-    async def _end_unsent(self, wallet: RewardWallet, pending: list[Pending]) -> bool:
+    async def _end_unsent(self, wallet: PayingWallet, pending: list[Pending]) -> bool:
         """Use up the nonces that are noted and in no block; return whether there are any."""
         own = [one for one in pending if one.wallet == wallet.address]
         used = (await wallet.holdings()).nonce if own else 0
@@ -122,7 +122,7 @@ class VaultPayer:
             await wallet.use_nonces(min(IN_FLIGHT_MAX, max(one.nonce for one in unsent) + 1 - used))
         return bool(unsent)
 
-    async def _pay(self, wallet: RewardWallet, settings: Settings, cursor: int) -> bool:
+    async def _pay(self, wallet: PayingWallet, settings: Settings, cursor: int) -> bool:
         # A restored database has lost the notes of payments that are not final yet.
         recent, held = await wallet.recently_paid(cursor)
         chosen = await self._choose(held, recent)
@@ -163,7 +163,7 @@ class VaultPayer:
                 chosen.append(one)
         return chosen
 
-    async def _accepted(self, wallet: RewardWallet, chosen: list[Due]) -> list[Due]:
+    async def _accepted(self, wallet: PayingWallet, chosen: list[Due]) -> list[Due]:
         """Return the payments that the vault would take, and postpone the others."""
         outcomes = list(zip(chosen, await wallet.refusals(chosen), strict=True))
         for _, error in outcomes:
@@ -174,7 +174,7 @@ class VaultPayer:
             await self._store.write(partial(dues.postpone, addresses=refused))
         return [one for one, error in outcomes if error is None]
 
-    async def _require_nothing_stuck(self, wallet: RewardWallet, pending: list[Pending]) -> None:
+    async def _require_nothing_stuck(self, wallet: PayingWallet, pending: list[Pending]) -> None:
         if (largest := await self._store.read(dues.largest_due)) > self._status.usdc:
             raise ChainError(
                 f"{checksummed(wallet.address)} has {usdc(self._status.usdc)} USDC, and one owner "

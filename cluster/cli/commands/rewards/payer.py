@@ -82,7 +82,7 @@ def run(
 
     Example: quorumbook rewards run --metrics 127.0.0.1:7409
     """
-    from quorumbook.cluster.runtime.chain.reward_wallet import RewardWallet
+    from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet
     from quorumbook.cluster.runtime.service.logs import log_to_output
     from quorumbook.cluster.runtime.service.source import find_source
     from quorumbook.cluster.services.rewards.play_payer import PlayPayer
@@ -99,7 +99,7 @@ def run(
         if not role_key and (wallet or access.vault or bound_vault(data)):
             (url, vault), key = access.place, read_key(wallet or wallet_file(data))
             address(vault)
-            return VaultPayer(partial(RewardWallet, url, vault, key, max_gas_price), store, status)
+            return VaultPayer(partial(PayingWallet, url, vault, key, max_gas_price), store, status)
         exchange = find_source(data, nodes, role_key or key_file(data), authorities)
         client = Client(exchange.nodes, exchange.key, tls=exchange.authorities)
         return PlayPayer(client, store, status)

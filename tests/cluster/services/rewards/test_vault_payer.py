@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day, total_due
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
-from quorumbook.cluster.runtime.chain.reward_wallet import MARK, RewardWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import MARK, PayingWallet
 from quorumbook.cluster.runtime.chain.sender import UnknownOutcomeError
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.services.rewards import dues, vault_payer
@@ -65,7 +65,7 @@ class Rewards:
         """Run a new payer until nothing is due."""
         place = self.chain.url, self.chain.deployed.address, development_keys()[account], fee_max
         with closing(Store(open_database(self.address))) as store:
-            payer = VaultPayer(partial(RewardWallet, *place), store, PayerStatus())
+            payer = VaultPayer(partial(PayingWallet, *place), store, PayerStatus())
             try:
                 while rounds and not self.is_done():
                     rounds -= 1

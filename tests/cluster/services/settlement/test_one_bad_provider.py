@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.runtime.chain.reward_wallet import RewardWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet
 from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
 from quorumbook.cluster.services.markets.source import Chainlink
 from quorumbook.contracts.devchain.accounts import development_keys
@@ -65,7 +65,7 @@ async def _resolve(site: Site, feed: str, at: int) -> Decimal:
 
 
 async def _pay_reward(site: Site, owner: bytes) -> list[tuple[bytes, int]]:
-    wallet = RewardWallet(site.urls, site.vault, development_keys()[7])
+    wallet = PayingWallet(site.urls, site.vault, development_keys()[7])
     try:
         await wallet.approve()
         await wallet.pay([(owner, 5 * USDC)], len)

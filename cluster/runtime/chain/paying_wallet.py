@@ -57,7 +57,7 @@ class Holdings(NamedTuple):
     allowance: int
 
 
-class RewardWallet:
+class PayingWallet:
     """Its methods raise ChainError."""
 
     def __init__(self, url: str, vault: str, key: bytes, fee_max: int | None = None) -> None:
