@@ -18,7 +18,13 @@ import structlog
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.runtime.catalogue.reward_terms import Settings, read_settings
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.runtime.chain.paying_wallet import FinalPayments, Holdings, PayingWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import (
+    Holdings,
+    OvertakenError,
+    Page,
+    PayingWallet,
+    Payment,
+)
 from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.runtime.output.console import usdc
@@ -28,16 +34,12 @@ from quorumbook.cluster.services.rewards.status import PayerStatus
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.units import MAX_SUPPLY
 
+MARK: Final = b"quorumbook reward"
 SENDING_NS: Final = 10 * 10**9
 """For so long, another process with the same wallet may still be sending what it has noted."""
 IDLE_SECONDS: Final = 120
 STUCK_NS: Final = 2 * 3_600 * 10**9
-_OF_ONE_OWNER: Final = frozenset({"IsLeaving", "TooLittle", "BadOwner"})
 _log = structlog.get_logger()
-
-
-class _OvertakenError(ChainError):
-    """Another payer, or an earlier transaction, was faster. The next round sees what it did."""
 
 
 class VaultPayer:
@@ -80,7 +82,7 @@ class VaultPayer:
             try:
                 if await self._pay(wallet, settings, cursor):
                     return True
-            except _OvertakenError:
+            except OvertakenError:
                 return False
         await self._require_nothing_stuck(wallet, pending)
         self._idle(wallet)
@@ -98,15 +100,18 @@ class VaultPayer:
             wallets = sorted({one.wallet for one in dues.all_pending(transaction)})
             return dues.cursor_of(transaction, settings, wallet.vault), wallets
 
-        def note(transaction: Transaction, after: int, found: FinalPayments) -> None:
+        def note(transaction: Transaction, after: int, found: Page) -> None:
             _require_cursor(transaction, settings, wallet.vault, after)
-            dues.note_payments(transaction, wallet.vault, found.cursor, found.payments)
+            paid = [
+                (one.number, one.owner, one.amount) for one in found.deposits if one.mark == MARK
+            ]
+            dues.note_payments(transaction, wallet.vault, found.cursor, paid)
             for address, used in found.nonces.items():
                 dues.end_pending(transaction, address, used)
 
         while True:
             after, wallets = await self._store.read(place)
-            found = await wallet.final(after, wallets)
+            found = await wallet.page(after, wallets, is_final=True)
             if found.cursor > after or found.nonces:
                 await self._store.write(partial(note, after=after, found=found))
             if not found.has_more:
@@ -124,7 +129,7 @@ class VaultPayer:
 
     async def _pay(self, wallet: PayingWallet, settings: Settings, cursor: int) -> bool:
         # A restored database has lost the notes of payments that are not final yet.
-        recent, held = await wallet.recently_paid(cursor)
+        recent, held = await wallet.recently_paid(cursor, MARK)
         chosen = await self._choose(held, recent)
         if not chosen:
             return False
@@ -132,23 +137,19 @@ class VaultPayer:
             await wallet.approve()
             return True
         chosen = await self._accepted(wallet, chosen)
-        by_nonce, is_noted = dict(enumerate(chosen, held.nonce)), False
+        by_nonce = dict(enumerate(chosen, held.nonce))
 
         def reserve(costs: Mapping[int, int]) -> int:
-            nonlocal is_noted
-            if is_noted:  # The sender asks again before it raises an offer.
-                return len(costs)
-            if min(costs) != held.nonce:
-                raise _OvertakenError
             with self._store.database.transaction() as transaction:
                 _require_cursor(transaction, settings, wallet.vault, cursor)
                 count = dues.reserve(transaction, wallet.address, {n: by_nonce[n] for n in costs})
             if not count:
-                raise _OvertakenError
-            is_noted = True
+                raise OvertakenError
             return count
 
-        for one in chosen[: await wallet.pay(chosen, reserve)] if chosen else ():
+        for one in (
+            chosen[: await wallet.pay(held.nonce, _marked(chosen), reserve)] if chosen else ()
+        ):
             self._status.payments += 1
             _log.info("reward_sent", wallet=f"0x{one.address.hex()}", amount=one.amount)
         return True
@@ -165,14 +166,10 @@ class VaultPayer:
 
     async def _accepted(self, wallet: PayingWallet, chosen: list[Due]) -> list[Due]:
         """Return the payments that the vault would take, and postpone the others."""
-        outcomes = list(zip(chosen, await wallet.refusals(chosen), strict=True))
-        for _, error in outcomes:
-            if error is not None and error.name not in _OF_ONE_OWNER:
-                raise ChainError(f"the vault refuses deposits: {error}")
-        if refused := [one.address for one, error in outcomes if error is not None]:
+        if refused := await wallet.refusals(_marked(chosen)):
             _log.warning("rewards_postponed", count=len(refused))
-            await self._store.write(partial(dues.postpone, addresses=refused))
-        return [one for one, error in outcomes if error is None]
+            await self._store.write(partial(dues.postpone, addresses=[*refused]))
+        return [one for one in chosen if one.address not in refused]
 
     async def _require_nothing_stuck(self, wallet: PayingWallet, pending: list[Pending]) -> None:
         if (largest := await self._store.read(dues.largest_due)) > self._status.usdc:
@@ -185,6 +182,10 @@ class VaultPayer:
                 f"a payment from {checksummed(pending[0].wallet)} has not become final in two "
                 "hours: run a payer with that wallet, or `quorumbook rewards forget` it"
             )
+
+
+def _marked(chosen: list[Due]) -> list[Payment]:
+    return [Payment(one.address, one.amount, MARK) for one in chosen]
 
 
 def _require_cursor(transaction: Transaction, settings: Settings, vault: bytes, seen: int) -> None:

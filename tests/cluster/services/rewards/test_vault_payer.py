@@ -19,12 +19,12 @@ from quorumbook.cluster.runtime.catalogue.migrations import migrate
 from quorumbook.cluster.runtime.catalogue.reward_earnings import Earning, save_day, total_due
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.runtime.chain.http_provider import HttpProvider
-from quorumbook.cluster.runtime.chain.paying_wallet import MARK, PayingWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet
 from quorumbook.cluster.runtime.chain.sender import UnknownOutcomeError
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.services.rewards import dues, vault_payer
 from quorumbook.cluster.services.rewards.status import PayerStatus
-from quorumbook.cluster.services.rewards.vault_payer import VaultPayer
+from quorumbook.cluster.services.rewards.vault_payer import MARK, VaultPayer
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.cluster.services.settlement.test_web3_chain import authorised
 from tests.support.rewarded_exchange import DAY, FIRST_DAY, USDC

@@ -10,9 +10,10 @@ from typing import Any
 
 import pytest
 
-from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet
+from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet, Payment
 from quorumbook.cluster.services.markets.resolvers.chainlink import ChainlinkReader
 from quorumbook.cluster.services.markets.source import Chainlink
+from quorumbook.cluster.services.rewards.vault_payer import MARK
 from quorumbook.contracts.devchain.accounts import development_keys
 from tests.support.arbitrum.chain import CHAIN_ID, running_arbitrum
 from tests.support.arbitrum.exchange import Exchange, metric
@@ -68,10 +69,11 @@ async def _pay_reward(site: Site, owner: bytes) -> list[tuple[bytes, int]]:
     wallet = PayingWallet(site.urls, site.vault, development_keys()[7])
     try:
         await wallet.approve()
-        await wallet.pay([(owner, 5 * USDC)], len)
+        await wallet.pay((await wallet.holdings()).nonce, [Payment(owner, 5 * USDC, MARK)])
         while True:
-            payments = (await wallet.final(0, [])).payments
-            if found := [one[1:] for one in payments if one.owner == owner]:
+            deposits = (await wallet.page(0, [], is_final=True)).deposits
+            payments = [one for one in deposits if one.mark == MARK]
+            if found := [(owner, one.amount) for one in payments if one.owner == owner]:
                 return found
             await asyncio.sleep(2)
     finally:
