@@ -102,6 +102,11 @@ def usdc(micro: int) -> str:
     return f"{sign}{abs(micro) // 1_000_000:,}.{abs(micro) % 1_000_000:06d}"
 
 
+def ether(wei: int) -> str:
+    """Return wei as ETH with six decimals."""
+    return usdc((wei + 10**12 // 2) // 10**12)
+
+
 def price(units: int) -> str:
     """Return price units as a probability with four decimals."""
     return f"{units // 10_000}.{units % 10_000:04d}"

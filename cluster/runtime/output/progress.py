@@ -13,6 +13,13 @@ if TYPE_CHECKING:
 
 _TERMINAL_SECONDS: Final = 0.1
 _LINE_SECONDS: Final = 15.0
+_BAR_WIDTH: Final = 20
+
+
+def bar(done: int, total: int) -> str:
+    """Return a progress bar with its numbers, for a step's text."""
+    filled = _BAR_WIDTH * done // total if total else _BAR_WIDTH
+    return f"[{'#' * filled:.<{_BAR_WIDTH}}] {done:,} of {total:,}"
 
 
 class Progress:

@@ -13,6 +13,14 @@ from operator import itemgetter
 from textwrap import shorten
 from typing import Final, NamedTuple
 
+from quorumbook.config.text_files import TextFileError, decode
+
+_WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+_NOT_WESTERN: Final = re.compile(
+    r"[^\x00-\x7f]{4}|[a-z][\u00c0-\u00de\u0152\u0160\u0178\u017d]|[a-z][\u00a1-\u00b3\u00b5-\u00bf][a-z]"
+    r"|[\u00c2\u00c3][^\x00-\x7f]|\u00e2\u20ac|\x00"
+)
+"""What other code pages and damaged UTF-8 look like when they are read as Windows-1252."""
 _DELIMITERS: Final = (",", ";", "\t", "|")
 _TITLE_LINES_MAX: Final = 20
 _EXCERPT_MAX: Final = 60
@@ -26,6 +34,28 @@ class DelimitedTextError(ValueError):
     def __init__(self, line: int, reason: str) -> None:
         super().__init__(reason)
         self.line = line
+
+
+class WorkbookError(TextFileError):
+    """A spreadsheet was saved in its own format."""
+
+    def __str__(self) -> str:
+        """Return a sentence about the file."""
+        return f"{self.source} {self.reason}"
+
+
+def saved_text(content: bytes, file: str, notes: list[str]) -> str:
+    """Return the text of a file that a spreadsheet may have saved. Raises TextFileError."""
+    if content.startswith(_WORKBOOKS):
+        raise WorkbookError(file, "is a workbook; save the table as CSV")
+    try:
+        return decode(content, file)
+    except TextFileError:
+        text = content.decode("cp1252", errors="replace")  # Excel's plain "CSV" on Windows.
+        if "\ufffd" in text or _NOT_WESTERN.search(text):
+            raise
+        notes.append("the file is not UTF-8 and is read as Windows-1252")
+        return decode(text.encode(), file)
 
 
 class _Heading(NamedTuple):
@@ -63,10 +93,13 @@ class DelimitedText:
         """Return the line that names the columns, and all names in it."""
         return self._heading.line, self._heading.names
 
-    def whole_rows(self) -> Iterator[tuple[int, list[str]]]:
+    def whole_rows(
+        self, misfits: list[DelimitedTextError] | None = None
+    ) -> Iterator[tuple[int, list[str]]]:
         """Yield the first line and all fields of each row that is not empty or another heading.
 
-        Raises DelimitedTextError for a row that does not fit under the names.
+        Raises DelimitedTextError for a row that does not fit under the names, unless `misfits` is
+        there to collect those.
         """
         _, delimiter, names, above = self._heading
         lines = self._lines.readlines()
@@ -74,7 +107,14 @@ class DelimitedText:
         done = 0
         try:
             for fields in reader:
-                line, row = above + done + 1, [*map(str.strip, self._completed(fields, least=1))]
+                line = above + done + 1
+                try:
+                    row = [*map(str.strip, self._completed(fields, least=1))]
+                except csv.Error as error:
+                    if misfits is None:
+                        raise
+                    misfits.append(DelimitedTextError(line, str(error)))
+                    row = []
                 full = [
                     one.count(delimiter) >= len(names) - 1 for one in lines[done : reader.line_num]
                 ]

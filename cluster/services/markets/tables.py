@@ -9,7 +9,11 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from quorumbook.cluster.runtime.parsing.delimited_text import DelimitedText, DelimitedTextError
+from quorumbook.cluster.runtime.parsing.delimited_text import (
+    DelimitedText,
+    DelimitedTextError,
+    saved_text,
+)
 from quorumbook.cluster.runtime.parsing.written_numbers import is_decimal_mark
 from quorumbook.cluster.runtime.parsing.written_times import day_comes_first
 from quorumbook.cluster.services.markets.columns import TIMES, Customs, Row
@@ -20,14 +24,8 @@ from quorumbook.cluster.services.markets.sports.parlay_settings import (
     ParlaySettings,
     parlay_settings,
 )
-from quorumbook.config.text_files import TextFileError, decode, parse_toml, toml_fault
+from quorumbook.config.text_files import TextFileError, parse_toml, toml_fault
 
-_WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-_NOT_WESTERN: Final = re.compile(
-    r"[^\x00-\x7f]{4}|[a-z][\u00c0-\u00de\u0152\u0160\u0178\u017d]|[a-z][\u00a1-\u00b3\u00b5-\u00bf][a-z]"
-    r"|[\u00c2\u00c3][^\x00-\x7f]|\u00e2\u20ac|\x00"
-)
-"""What other code pages and damaged UTF-8 look like when they are read as Windows-1252."""
 _TOML_TABLE: Final = re.compile(r"^\s*\[\[\s*(?:markets|series|matches)\s*\]\]", re.MULTILINE)
 _HEADER: Final = re.compile(
     r"""\s*\[\[?\s*["']?([\w-]+)["']?(?:\s*\.\s*["']?([\w-]+)[^\]]*)?\s*\]\]?\s*"""
@@ -90,16 +88,10 @@ def tables_of_form(rows: Sequence[Mapping[str, str]], name: str) -> Tables:
 
 
 def _text(content: bytes, file: str, notes: list[str]) -> str:
-    if content.startswith(_WORKBOOKS):
-        raise MarketsFileError(f"{file} is a workbook; save the table as CSV")
     try:
-        return decode(content, file)
+        return saved_text(content, file, notes)
     except TextFileError as error:
-        text = content.decode("cp1252", errors="replace")  # Excel's plain "CSV" on Windows.
-        if "\ufffd" in text or _NOT_WESTERN.search(text):
-            raise MarketsFileError(str(error)) from error
-        notes.append("the file is not UTF-8 and is read as Windows-1252")
-        return decode(text.encode(), file)
+        raise MarketsFileError(str(error)) from error
 
 
 def _csv_rows(text: str, file: str, customs: Customs) -> list[Row]:

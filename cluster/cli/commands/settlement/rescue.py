@@ -1,7 +1,6 @@
 """`quorumbook settlement rescue`: one volunteer frees all owners of a frozen vault."""
 
 from collections.abc import Sequence
-from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -17,7 +16,7 @@ from quorumbook.cluster.cli.commands.settlement.vault_options import (
     access_options,
     block_option,
 )
-from quorumbook.cluster.runtime.output.console import usdc
+from quorumbook.cluster.runtime.output.console import ether, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import chain_time
 
@@ -148,7 +147,7 @@ def _agree(own: VaultWallet, plan: Plan, estimate: Cost, show: Progress) -> None
     if not plan.payable:
         return
     held = own.web3.eth.get_balance(address(f"0x{own.address.hex()}"))
-    show.note(f"{_offer(plan, estimate)}. The wallet has {_ether(held)} ETH, and gets nothing back")
+    show.note(f"{_offer(plan, estimate)}. The wallet has {ether(held)} ETH, and gets nothing back")
     if held < estimate.wei:
         show.note("that may not be enough for all: --least leaves out the smallest amounts")
     if is_asking():
@@ -184,7 +183,7 @@ def _pay(
     refused = [{"account": account, "reason": why} for account, why in paid.refused.items()]
     return Result(
         record | done | rest | {"refused": refused},
-        f"{usdc(paid.amount)} USDC paid to {paid.accounts:,} owners, for {_ether(paid.wei)} ETH",
+        f"{usdc(paid.amount)} USDC paid to {paid.accounts:,} owners, for {ether(paid.wei)} ETH",
         *lines,
         *refusals,
         failed=bool(refusals or paid.too_expensive or unread_results),
@@ -213,13 +212,9 @@ def _offer(plan: Plan, estimate: Cost) -> str:
     return (
         f"paying {usdc(_sums(plan.payable)['amount'])} USDC to {len(plan.payable):,} owners takes "
         f"{estimate.transactions:,} transactions and about {estimate.gas:,} gas, which costs "
-        f"{_ether(estimate.wei)} ETH now"
+        f"{ether(estimate.wei)} ETH now"
     )
 
 
 def _sums(owed: Sequence[Owed]) -> dict[str, int]:
     return {"accounts": len(owed), "amount": sum(one.amount for one in owed)}
-
-
-def _ether(wei: int) -> str:
-    return f"{Decimal(wei).scaleb(-18):,.6f}"
