@@ -35,6 +35,7 @@ PARTS: Final = {
     "settlement_costs": ("settlement_costs", "the settlers' dollars a day"),
     "old_vault": ("old_vault", "the fills a second of a vault of version 2"),
     "deposits": ("deposits", "a deposit's time, and the settlers' calls"),
+    "import": ("balances", "an import of balances that is killed three times"),
     "rescue": ("rescue", "the proofs of a frozen vault"),
     "maker": ("following", "the maker's losses, and how much of a delayed order fills"),
     "informed": ("informed_trader", "the maker's loss with each shipped file and example"),

@@ -7,6 +7,7 @@ from blake3 import blake3
 
 from quorumbook.client import Client, ClientError, RejectedError
 from quorumbook.cluster.cli.commands.account_find import find
+from quorumbook.cluster.cli.commands.account_import import import_balances
 from quorumbook.cluster.cli.commands.account_show import COLUMNS, account_fields, account_row, show
 from quorumbook.cluster.cli.commands.account_withdrawals import COMMANDS
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
@@ -62,7 +63,7 @@ def command() -> None:
     """
 
 
-for _one in (find, show, *COMMANDS):
+for _one in (find, show, import_balances, *COMMANDS):
     command.add_command(_one)
 
 
