@@ -12,7 +12,9 @@ from quorumbook.cluster.runtime.local.ownership import owners_kept
 from quorumbook.cluster.runtime.output.failure import (
     FAILED,
     INTERRUPTED,
+    VOTE_COUNTED,
     DeploymentError,
+    VotesMissingError,
     reason_of,
     report_failure,
     wants_json,
@@ -178,6 +180,9 @@ def main() -> None:
     except click.Abort, KeyboardInterrupt:
         report_failure(INTERRUPTED)
         sys.exit(FAILED)
+    except VotesMissingError as error:
+        report_failure(str(error), VOTE_COUNTED, error.ids)
+        sys.exit(VOTE_COUNTED)
     except DeploymentError as error:
         report_failure(str(error))
         sys.exit(FAILED)
@@ -215,4 +220,4 @@ def _report(error: click.ClickException) -> None:
     if isinstance(error, click.UsageError) and error.ctx is not None and not wants_json():
         click.echo(error.ctx.get_usage(), err=True)
         click.echo(f"Try '{error.ctx.command_path} --help' for help.", err=True)
-    report_failure(message, error.exit_code)
+    report_failure(message, error.exit_code, getattr(error, "ids", ()))

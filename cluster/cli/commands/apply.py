@@ -224,6 +224,7 @@ def _launched(order: Order, operator: Operator, person: Person, certificate: Pat
     """Change an exchange that `launch` has made."""
     from quorumbook.cluster.operations.launch import operator_folder, reconciling
     from quorumbook.cluster.operations.launch.changes.planning import NoChangeError
+    from quorumbook.cluster.operations.reconcile.limit_votes import id_of_vote
 
     def lead(file: Path, request: Request) -> None:
         try:
@@ -240,12 +241,15 @@ def _launched(order: Order, operator: Operator, person: Person, certificate: Pat
     if open_steps and order.resets_drift:
         if version:
             person.tell(_WRITE_SAFES)
+        names = ", ".join(vote.name for vote in waiting)
         votes = (
-            f"your votes on {', '.join(waiting)} are counted. More of the operators must run "
+            f"your votes on {names} are counted. More of the operators must run "
             "`quorumbook apply` within an hour."
         )
         state = votes if waiting else "all else is applied."
-        raise VotesMissingError(" ".join([state, *lines_of(open_steps)]))
+        raise VotesMissingError(
+            " ".join([state, *lines_of(open_steps)]), [*map(id_of_vote, waiting)]
+        )
     reports = lines_of(left)
     if finish or version is None:
         print_lines(*reports, err=True)
@@ -267,6 +271,6 @@ def _require_done(left: Sequence[Step]) -> None:
         if isinstance(step, Undo) or (isinstance(step, SetLimit) and step.needs_consent)
     ]
     if steps and steps == kept:
-        raise VotesMissingError(f"all else is applied. {text}")
+        raise VotesMissingError(f"all else is applied. {text}", ())
     if steps:
         raise DeploymentError(f"the exchange still differs from the file: {text}")

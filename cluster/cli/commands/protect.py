@@ -74,7 +74,7 @@ def command(operators: int, *, signed_commands: bool, data: Path) -> Result:
             quorum = trade(data, work)
         except VotesMissingError as error:
             raise VotesMissingError(
-                f"{_AGAIN}. {error}" if signed_commands else str(error)
+                f"{_AGAIN}. {error}" if signed_commands else str(error), error.ids
             ) from error
     return Result(
         {

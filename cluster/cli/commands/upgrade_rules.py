@@ -42,7 +42,8 @@ def switch_to_newest_rules(deployment: Deployment) -> bool:
     except VotesMissingError as error:
         raise VotesMissingError(
             f"Your vote for rules {NEWEST_RULES} is counted, and the old rules still apply. Within "
-            "an hour, the next operator must run this with their own key: quorumbook upgrade"
+            "an hour, the next operator must run this with their own key: quorumbook upgrade",
+            error.ids,
         ) from error
     return True
 

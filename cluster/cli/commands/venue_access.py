@@ -23,9 +23,10 @@ def trade_each(data: Path, works: Iterable[Callable[[Client], Awaitable[object]]
             try:
                 clients.trade(data, work)
             except VotesMissingError as error:
-                waiting.append(str(error))
+                waiting.append(error)
         if waiting:
-            raise VotesMissingError("\n".join(waiting))
+            ids = [name for error in waiting for name in error.ids]
+            raise VotesMissingError("\n".join(map(str, waiting)), ids)
 
 
 def read[T](data: Path, work: Callable[[Client], Awaitable[T]], key: str = clients.OPERATOR) -> T:

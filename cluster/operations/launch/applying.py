@@ -168,13 +168,15 @@ class _Applying:
             raise VotesMissingError(
                 f"signed by {' and '.join(signers)}. Nothing has changed yet: {missing} more of "
                 "the operators must run `quorumbook apply`. When they have, run it once more, and "
-                "then `quorumbook safe write`"
+                "then `quorumbook safe write`",
+                (),
             )
         if not_in_force:  # With the last signature, anybody could publish the file without them.
             raise VotesMissingError(
                 f"the earlier votes on {', '.join(not_in_force)} have expired, so your signature "
                 "was not sent. The others who have signed must run `quorumbook apply` again, and "
-                "then you, all within an hour"
+                "then you, all within an hour",
+                (),
             )
         self._bucket.publish(signed)
         self._saved(self._own.with_applied(signed))
@@ -203,7 +205,7 @@ class _Applying:
             self._person.warn(f"check the limits later, because you could not vote: {error}")
         self._bucket.publish(signed := signed.with_signature(self._key))
         if len(self._signers(signed)) < self._quorum.needed(self._file):
-            raise VotesMissingError("more of the operators must run `quorumbook apply`")
+            raise VotesMissingError("more of the operators must run `quorumbook apply`", ())
         self._saved(self._own.with_applied(signed))
         return version_of(signed)
 
@@ -351,7 +353,7 @@ class _Applying:
                 if changes_house
                 else []
             )
-            return await cast_votes(client, [*votes, *of_maker], last_voter)
+            return [one.name for one in await cast_votes(client, [*votes, *of_maker], last_voter)]
 
         waiting = clients.trade(self._data, cast)
         if changes_house and after.house and not after.has_vault:

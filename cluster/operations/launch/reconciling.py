@@ -25,7 +25,7 @@ from quorumbook.cluster.operations.launch.leading import Request, plan_of
 from quorumbook.cluster.operations.launch.observing import observe
 from quorumbook.cluster.operations.launch.people import Operator
 from quorumbook.cluster.operations.launch.safes import PUBLIC_FILE
-from quorumbook.cluster.operations.reconcile.limit_votes import cast_votes, votes_for
+from quorumbook.cluster.operations.reconcile.limit_votes import Vote, cast_votes, votes_for
 from quorumbook.cluster.operations.reconcile.steps import (
     ImportMarkets,
     Person,
@@ -66,7 +66,7 @@ class Outcome(NamedTuple):
     """The step that went on with a change, if there was one."""
     tasks: dict[str, str]
     """What that change has left, by name."""
-    waiting_limits: list[str]
+    waiting_limits: list[Vote]
     """Those for which more operators must vote."""
     left: list[Step]
     """The plan as it is afterwards."""
@@ -142,7 +142,7 @@ def _preview(step: ChangeServers, data: Path) -> list[str]:
         return preview_markets(data, step.markets, agreed)
 
 
-def _vote_on_limits(order: Order, data: Path, person: Person) -> list[str]:
+def _vote_on_limits(order: Order, data: Path, person: Person) -> list[Vote]:
     """Vote for the signed value of each limit that has another; return those that wait."""
     if not order.resets_drift:
         return []

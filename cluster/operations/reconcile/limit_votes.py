@@ -14,9 +14,11 @@ from quorumbook.cluster.operations.reconcile.steps import SetLimit, Unknown
 from quorumbook.cluster.runtime.local.deployment import genesis_limits
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.venue.maker_votes import HouseVote, MakerVote
+from quorumbook.cluster.runtime.venue.votes import id_text
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
+from quorumbook.node.domain.vote_ids import id_of
 
 
 class LimitVote(NamedTuple):
@@ -55,6 +57,11 @@ class LimitVote(NamedTuple):
 
 
 Vote = LimitVote | MakerVote
+
+
+def id_of_vote(vote: Vote) -> str:
+    """Return the ID under which it waits."""
+    return id_text(id_of(*vote.command))
 
 
 async def _cast(client: Client, vote: Vote) -> bool:
@@ -111,8 +118,8 @@ def votes_for(data: Path, maker: bytes | None, steps: Sequence[SetLimit]) -> lis
     return votes
 
 
-async def cast_votes(client: Client, votes: Sequence[Vote], last_voter: str = "") -> list[str]:
-    """Cast the votes that are still needed, and return the limits that are not in force yet.
+async def cast_votes(client: Client, votes: Sequence[Vote], last_voter: str = "") -> list[Vote]:
+    """Cast the votes that are still needed, and return those that are not in force yet.
 
     `last_voter` is the client's public key if it must complete the quorum. Then it votes only if
     all other votes are waiting, so that no limit changes without the rest of the file.
@@ -122,9 +129,7 @@ async def cast_votes(client: Client, votes: Sequence[Vote], last_voter: str = ""
     votes = [one for one in votes if one not in in_force]
     if last_voter:
         others = (await client.queries.protection()).operators - 1
-        short = [
-            one.name for one in votes if len(await _voters(client, one) - {last_voter}) < others
-        ]
+        short = [one for one in votes if len(await _voters(client, one) - {last_voter}) < others]
         if short:
             return short
-    return [one.name for one in votes if not await _cast(client, one)]
+    return [one for one in votes if not await _cast(client, one)]

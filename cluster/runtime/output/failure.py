@@ -5,6 +5,7 @@ This module is loaded before all others, so it imports only what loads quickly.
 
 import json
 import sys
+from collections.abc import Sequence
 from typing import Final
 
 from quorumbook.cluster.runtime.output.visible_text import visible
@@ -20,7 +21,12 @@ class DeploymentError(Exception):
 
 
 class VotesMissingError(DeploymentError):
-    """An operator's vote was counted; the message says what the next operator types."""
+    """A vote was counted; the message says what the next person types."""
+
+    def __init__(self, message: str, ids: Sequence[str]) -> None:
+        """Keep the IDs of what waits. A procedure that the next person runs again has none."""
+        super().__init__(message)
+        self.ids: Final = tuple(ids)
 
 
 def wants_json() -> bool:
@@ -29,10 +35,13 @@ def wants_json() -> bool:
     return "--json" in words[: words.index("--") if "--" in words else None]
 
 
-def report_failure(message: str, exit_code: int = FAILED) -> None:
+def report_failure(message: str, exit_code: int = FAILED, ids: Sequence[str] = ()) -> None:
     """Print why the program ends as the last line of stderr; stdout contains only results."""
     if wants_json():
-        text = json.dumps({"error": message, "exit_code": exit_code})
+        fields: dict[str, object] = {"error": message, "exit_code": exit_code}
+        if exit_code == VOTE_COUNTED:
+            fields |= {"id": next(iter(ids), None), "ids": list(ids)}
+        text = json.dumps(fields)
     else:
         is_error = message != INTERRUPTED and exit_code != VOTE_COUNTED
         text = f"Error: {visible(message)}" if is_error else visible(message)

@@ -123,7 +123,8 @@ def _run[T](data: Path, key: str, work: Callable[[Client], Awaitable[T]], *, ope
             return await work(client)
         except RejectedError as error:
             if error.code is Code.VOTES_MISSING:
-                raise VotesMissingError(await _next_step(client, error)) from error
+                sentence = await _next_step(client, error)
+                raise VotesMissingError(sentence, [id_text(error.result)]) from error
             raise
         finally:
             _unconfirmed_at_ns[data] = known.unconfirmed_at_ns

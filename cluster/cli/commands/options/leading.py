@@ -70,7 +70,8 @@ def unfinished_error(left: Mapping[str, str], procedure: str) -> VotesMissingErr
     advice = f", and add --done {people} once done" * bool(people)
     return VotesMissingError(
         f"the servers run as the file says, but {procedure} is unfinished: {', '.join(left)}. "
-        f"Repeat this command later{advice}"
+        f"Repeat this command later{advice}",
+        (),
     )
 
 

@@ -14,7 +14,7 @@ from quorumbook.cluster.cli.commands.reporting.failures import VoteCounted
 from quorumbook.cluster.cli.commands.reporting.result import Result
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.output.console import print_lines
-from quorumbook.cluster.runtime.output.failure import DeploymentError, wants_json
+from quorumbook.cluster.runtime.output.failure import DeploymentError, VotesMissingError, wants_json
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.clients import cluster_id_of
 from quorumbook.config import ConfigError
@@ -81,10 +81,11 @@ def act(
         if not wants_json():
             print_lines(*lines, err=True)
         who = "A second person" if waiting.missing == 1 else f"{waiting.missing} more operators"
-        raise VoteCounted(
+        sentence = (
             f"Your vote is counted, but not executed yet. {who} must type this within an hour: "
             f"quorumbook confirm {waiting.action.id}"
         )
+        raise VoteCounted(VotesMissingError(sentence, [waiting.action.id]))
     until = f"the result is final at {at_text(signed.final_at_ns)}, unless somebody disputes it"
     record = {"executed": True, **review_dict(found), "final_at_ns": signed.final_at_ns or None}
     return Result(record | fields, *lines, until if signed.final_at_ns else "done")

@@ -15,6 +15,11 @@ class VoteCounted(click.ClickException):
 
     exit_code = failure.VOTE_COUNTED
 
+    def __init__(self, waiting: failure.VotesMissingError) -> None:
+        """Pass on the message, and the IDs for --json."""
+        super().__init__(str(waiting))
+        self.ids = waiting.ids
+
 
 class WrongInputError(click.ClickException):
     """The user has asked for something that does not fit a market or an event.
@@ -30,6 +35,6 @@ def failures_explained(*kinds: type[Exception]) -> Iterator[None]:
     try:
         yield
     except failure.VotesMissingError as error:
-        raise VoteCounted(str(error)) from error
+        raise VoteCounted(error) from error
     except explained as error:
         raise click.ClickException(failure.reason_of(error)) from error
