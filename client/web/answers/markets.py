@@ -198,6 +198,7 @@ class Market:
     final_score: FinalScore | None = None
     final_value: Decimal | None = None
     match_event: int | None = None
+    external_id: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -222,6 +223,7 @@ class Event:
     series: SeriesPeriod | None
     lines: list[Market] | None = None
     match_event: int | None = None
+    external_id: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,7 +2,8 @@
 
 Whoever reads one checks it against the hash in the log. So a note is visible only once its
 markets are halted, and no row of the database can change it. The price of a late team waits here
-too, for the person who confirms it.
+too, for the person who confirms it. Labels, such as an external ID, are kept in the same column:
+every release and every role that lists markets can write it, and pass on what it does not know.
 """
 
 from collections.abc import Callable, Mapping
@@ -25,20 +26,34 @@ NOTE_PREFIX: Final = "note:"
 """Tells their keys from those of evidence."""
 _PRICE_PREFIX: Final = f"{NOTE_PREFIX}price:"
 """The web process would show any other key as evidence."""
+_LABEL_PREFIX: Final = f"{NOTE_PREFIX}label:"
 
 
 def keep_text(
     transaction: Transaction, event: int, subjects: Subjects, digest: bytes, text: str
 ) -> None:
     """Keep the text with this hash, in place of any other that claims to have it."""
-    _keep(transaction, event, subjects, NOTE_PREFIX + digest.hex(), KeptText(0, text))
+    _keep(transaction, Kind.EVENT, event, subjects, NOTE_PREFIX + digest.hex(), KeptText(0, text))
 
 
 def keep_price(
     transaction: Transaction, event: int, subjects: Subjects, command: bytes, price: int
 ) -> None:
     """Keep the price that goes with the body of a command, in place of an earlier one."""
-    _keep(transaction, event, subjects, _price_name(command), KeptText(price, ""))
+    _keep(transaction, Kind.EVENT, event, subjects, _price_name(command), KeptText(price, ""))
+
+
+def keep_label(
+    transaction: Transaction, kind: Kind, number: int, subjects: Subjects, label: str, text: str
+) -> None:
+    """Keep a short text about an event or a market, in place of an earlier one."""
+    _keep(transaction, kind, number, subjects, _LABEL_PREFIX + label, KeptText(0, text))
+
+
+def kept_label(entry: Mapping[str, str], label: str) -> str:
+    """Return the text that an entry has under a label, or ""."""
+    found = _kept(entry).get(_LABEL_PREFIX + label)
+    return found.text if found else ""
 
 
 def kept_price(entry: Mapping[str, str], command: bytes) -> int:
@@ -52,13 +67,18 @@ def _price_name(command: bytes) -> str:
 
 
 def _keep(
-    transaction: Transaction, event: int, subjects: Subjects, name: str, wanted: KeptText
+    transaction: Transaction,
+    kind: Kind,
+    number: int,
+    subjects: Subjects,
+    name: str,
+    wanted: KeptText,
 ) -> None:
     transaction.lock("web_catalogue")
-    kept = _kept(own_entry(transaction, Kind.EVENT, event, subjects))
+    kept = _kept(own_entry(transaction, kind, number, subjects))
     if kept.get(name) != wanted:
         changes = {"evidence": msgspec.json.encode(kept | {name: wanted}).decode()}
-        write_entry(transaction, Kind.EVENT, event, changes, subjects, is_original=True)
+        write_entry(transaction, kind, number, changes, subjects, is_original=True)
 
 
 def kept_text(entry: Mapping[str, str], digest: bytes, hash_of: Callable[[str], bytes]) -> str:

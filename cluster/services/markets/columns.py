@@ -10,6 +10,7 @@ from typing import Final, NamedTuple, cast
 from unicodedata import normalize
 from zoneinfo import ZoneInfo
 
+from quorumbook.cluster.runtime.catalogue.external_ids import checked_id
 from quorumbook.cluster.runtime.parsing.ambiguity import AmbiguousError
 from quorumbook.cluster.runtime.parsing.titles import check_title, name_key
 from quorumbook.cluster.runtime.parsing.written_times import (
@@ -30,6 +31,7 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 TIMES: Final = ("opens", "closes", "starts")
 FIRST_TITLES: Final = ("event_was", "market_was")
+EXTERNAL_IDS: Final = ("event_external_id", "external_id")
 ADDRESSES: Final = ("https://", "http://")
 NOT_FROM_A_PAGE: Final = "the desk reads no picture and no feed: use `quorumbook market import`"
 _FINE_TICK: Final = 10
@@ -121,6 +123,15 @@ class Row:
                 f"{column}_was", "only `quorumbook market import` changes titles"
             )
         return self.title(f"{column}_was" if self.text(f"{column}_was") else column)
+
+    def external_id(self, column: str) -> str:
+        """Return an ID, or ""."""
+        text = str(self.values.get(column, "")).strip()
+        try:
+            return checked_id(text) if text else ""
+        except ValueError as error:
+            self.customs.doubt(self.place, column, str(error))
+            return ""
 
     def zone(self) -> tzinfo | None:
         """Return the time zone, if the row or the file names one."""

@@ -6,6 +6,7 @@ from quorumbook.client.queries import Queries
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.identified_rows import row_of_key
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.node.domain.terms import MarketState
 
@@ -36,11 +37,11 @@ class Directory:
     def __init__(self, file: MarketsFile) -> None:
         """Start empty; `refresh` reads."""
         self.listed: Final[dict[int, Listed]] = {}
-        self._rows = {
-            (name_key(event.name), name_key(market.name)): (market, event)
-            for event in file.events
-            for market in event.markets
-        }
+        self._rows: dict[tuple[str, str], list[tuple[MarketPlan, EventPlan]]] = {}
+        for event in file.events:
+            for market in event.markets:
+                names = name_key(event.name), name_key(market.name)
+                self._rows.setdefault(names, []).append((market, event))
         self._series = {one.name: one for one in file.series}
         self._matches = {one.name: one for one in file.matches}
         self._newest: MarketRecord | None = None
@@ -62,8 +63,8 @@ class Directory:
             new.append((market, event))
         of_staff = await queries.staff_events() if new else ()
         for market, event in new:
-            if event.number not in of_staff:
-                self._add(market, event)
+            if event.number not in of_staff and (found := await self._find(queries, market, event)):
+                self.listed[market.number] = found
             self._newest = market
 
     def forget(self, number: int) -> None:
@@ -76,22 +77,30 @@ class Directory:
         markets = await queries.markets(archived=False)
         events = {one.number: one for one in await queries.events(archived=False)}
         of_staff = await queries.staff_events()
+        found = [
+            await self._find(queries, market, events[market.event])
+            for market in markets
+            if market.event in events and market.event not in of_staff
+        ]
         self.listed.clear()
-        for market in markets:
-            if market.event in events and market.event not in of_staff:
-                self._add(market, events[market.event])
+        self.listed.update({one.number: one for one in found if one})
         self._newest = newest
 
-    def _add(self, market: MarketRecord, record: EventRecord) -> None:
+    async def _find(
+        self, queries: Queries, market: MarketRecord, record: EventRecord
+    ) -> Listed | None:
         if market.state in _SETTLED:
-            return
-        found = self._rows.get((name_key(record.name), name_key(market.name)))
+            return None
+        rows = self._rows.get((name_key(record.name), name_key(market.name)), [])
+        found = rows[0] if rows else None
+        if any(plan.external_id or event.external_id for plan, event in rows):
+            terms = await queries.market_terms(market.number)
+            found = row_of_key(rows, terms.key if terms else 0)
         for templates in (self._series, self._matches):
             template = None if found else templates.get(record.name.partition(" ")[0])
             if template and (event := template.event_named(record.name, market.name)):
                 found = next(one for one in event.markets if one.name == market.name), event
-        if found is not None:
-            self.listed[market.number] = Listed(market.number, market.event, *found, market, record)
+        return Listed(market.number, market.event, *found, market, record) if found else None
 
 
 def _is_same(known: MarketRecord, found: MarketRecord | None) -> bool:

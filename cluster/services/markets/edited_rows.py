@@ -16,7 +16,7 @@ from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
-_OVER: Final = (MarketState.CLOSED, *RESOLVED)
+OVER: Final = (MarketState.CLOSED, *RESOLVED)
 _AGAIN: Final = "For a new market, give the row another title, such as one with its date"
 _ADVICE: Final = {
     **dict.fromkeys(("opens", "closes", "starts"), "`quorumbook market times` changes that"),
@@ -43,13 +43,13 @@ async def ignored_edits(
         edited = _edited_columns(plan, old) if old else set()
         where = f"{plan.place.file}, line {plan.place.line}"
         where += f': market {found.number}, "{plan.title}",'
-        if found.state in _OVER:
+        if found.state in OVER:
             is_paid = found.state in RESOLVED
             if edited or plan.closes_ns > time.time_ns() or (is_paid and not plan.closes_ns):
                 state = "paid out" if is_paid else "closed"
                 yield f"{where} is {state}, so this row creates nothing. {_AGAIN}"
             return
-        columns = edited & {"picture", *plan.spans} | await _other_columns(client, plan, found)
+        columns = edited & {"picture", *plan.spans} | await other_columns(client, plan, found)
         if bool(one.event.exclusive) != one.plan.exclusive:
             columns.add("exclusive")
         for column in sorted(columns):
@@ -77,7 +77,7 @@ def refuse_edited_curves(listings: Sequence[Listing], before: MarketsFile | None
             continue
         old_terms = {market_key(event, plan): plan.terms for plan in old_event.markets}
         trading = {
-            name: found for name, found in listing.markets.items() if found.state not in _OVER
+            name: found for name, found in listing.markets.items() if found.state not in OVER
         }
         for plan in event.markets:
             old, sharing = (
@@ -112,7 +112,8 @@ def _edited_columns(plan: MarketPlan, old: MarketPlan) -> set[str]:
     return edited if old.texts.picture in {"", plan.texts.picture} else edited | {"picture"}
 
 
-async def _other_columns(client: Client, plan: MarketPlan, market: MarketRecord) -> set[str]:
+async def other_columns(client: Client, plan: MarketPlan, market: MarketRecord) -> set[str]:
+    """Return the columns in which a market that has not closed differs from its row."""
     times = await client.queries.market_times(market.number)
     terms = await client.queries.market_terms(market.number)
     opens, closes, starts = times[1:] if times else (0, 0, 0)
@@ -147,7 +148,7 @@ async def removed_rows(
                 notes.append(
                     f"{where}, so no program serves it: put it back, or resolve it by hand"
                 )
-        elif plan.terms.liquidity and one.record.state not in _OVER:
+        elif plan.terms.liquidity and one.record.state not in OVER:
             if keeps_quotes:
                 kept.append(replace(one.event, markets=(plan,)))
             notes.append(

@@ -10,11 +10,12 @@ from pathlib import Path
 from typing import Final
 from zoneinfo import ZoneInfo
 
+from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX
 from quorumbook.cluster.runtime.parsing.titles import check_title, log_name, name_key
 from quorumbook.cluster.runtime.parsing.typed_names import plain_name
 from quorumbook.cluster.runtime.parsing.written_times import offset_text, region_of
 from quorumbook.cluster.services.markets import cells
-from quorumbook.cluster.services.markets.columns import NOT_FROM_A_PAGE, Row
+from quorumbook.cluster.services.markets.columns import EXTERNAL_IDS, NOT_FROM_A_PAGE, Row
 from quorumbook.cluster.services.markets.ladders import read_ladder
 from quorumbook.cluster.services.markets.maker_settings import MakerSettings, maker_settings
 from quorumbook.cluster.services.markets.model import (
@@ -100,9 +101,9 @@ def read_markets_file(
     return _content(read_tables(path, is_in_use=is_in_use, folder=folder), path, record)
 
 
-def read_form(rows: Sequence[Mapping[str, str]]) -> MarketsFile:
+def read_form(rows: Sequence[Mapping[str, str]], name: str = _FORM) -> MarketsFile:
     """Return what a file with these rows says. Raises MarketsFileError, like that file would."""
-    return _content(tables_of_form(rows, _FORM), Path(_FORM), b"")
+    return _content(tables_of_form(rows, name), Path(name), b"")
 
 
 def read_upload(name: str, content: bytes) -> MarketsFile:
@@ -120,10 +121,11 @@ def _content(tables: Tables, path: Path, record: bytes) -> MarketsFile:
     if not tables.rows and not tables.series and not tables.matches:
         raise MarketsFileError(f"{path} has no markets")
     errors: list[str] = []
-    grouped: dict[str, list[tuple[Row, MarketPlan]]] = {}
+    grouped: dict[tuple[str, str], list[tuple[Row, MarketPlan]]] = {}
     for row in tables.rows:
         try:
-            grouped.setdefault(name_key(row.title("event")), []).append((row, _market(row)))
+            key = name_key(row.title("event")), row.external_id("event_external_id")
+            grouped.setdefault(key, []).append((row, _market(row)))
         except MarketsFileError as error:
             errors.append(str(error))
     if errors:
@@ -132,8 +134,10 @@ def _content(tables: Tables, path: Path, record: bytes) -> MarketsFile:
         raise MarketsFileError(
             "; ".join(distinct[:_ERRORS_MAX]) + (f"; and {more} more rows" if more > 0 else "")
         )
+    _require_distinct_ids(grouped)
     events = tuple(
-        as_tournament(_event(rows), [row for row, _ in rows]) for rows in grouped.values()
+        as_tournament(_with_ids(_event(rows), [row for row, _ in rows]), [row for row, _ in rows])
+        for rows in grouped.values()
     )
     _require_distinct(events)
     series: dict[str, Series] = {}
@@ -208,7 +212,11 @@ def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:
     for row, market in rows:
         for key in (name_key(market.title), name_key(market.name)):
             if (other := seen.setdefault(key, row)) is not row:
-                raise row.place.error("market", f"line {other.place.line} has this market too")
+                advice = "; to list it twice, give each row an `event_external_id`"
+                advice *= bool(row.external_id("external_id"))
+                raise row.place.error(
+                    "market", f"line {other.place.line} has this market too{advice}"
+                )
         own = row.read("exclusive", cells.read_flag, exclusive)
         if exclusive is not None and own != exclusive:
             raise row.place.error("exclusive", "an earlier row of this event says otherwise")
@@ -227,6 +235,47 @@ def _event(rows: Sequence[tuple[Row, MarketPlan]]) -> EventPlan:
     return EventPlan(_event_name([row for row, _ in rows]), title, bool(exclusive), markets, texts)
 
 
+def _with_ids(event: EventPlan, rows: Sequence[Row]) -> EventPlan:
+    """Return an event with its external IDs. One that has a single market shares that ID."""
+    given = [(row, name) for row in rows for name in EXTERNAL_IDS if row.external_id(name)]
+    if not given:
+        return event
+    if event.name.endswith(LINES_SUFFIX) or any(market.rule for market in event.markets):
+        row, column = given[0]
+        row.customs.notes.append(
+            f"{row.place.of(column)}: it is not used, because an event that a feed decides, and "
+            "the lines of a match, are known by their titles"
+        )
+        return event
+    markets = tuple(
+        replace(market, external_id=row.external_id("external_id"))
+        for market, row in zip(event.markets, rows, strict=True)
+    )
+    shared = markets[0].external_id if len(markets) == 1 else ""
+    own = rows[0].external_id("event_external_id")
+    return replace(event, markets=markets, external_id=own or shared)
+
+
+def _require_distinct_ids(grouped: Mapping[tuple[str, str], list[tuple[Row, MarketPlan]]]) -> None:
+    seen: dict[tuple[str, str], Row] = {}
+
+    def claim(row: Row, subject: str, column: str) -> None:
+        text = row.external_id(column)
+        if text and (other := seen.setdefault((subject, text), row)) is not row:
+            reason = f"line {other.place.line} gives this ID to another {subject}"
+            row.customs.doubt(row.place, column, reason)
+
+    for (title, event_id), rows in grouped.items():
+        first = rows[0][0]
+        if event_id and (without := grouped.get((title, ""))):
+            reason = f"line {first.place.line} gives this title an ID, so this row needs one too"
+            raise without[0][0].place.error("event_external_id", reason)
+        if event_id or len(rows) == 1:
+            claim(first, "event", "event_external_id" if event_id else "external_id")
+        for row, _ in rows:
+            claim(row, "market", "external_id")
+
+
 def _event_name(rows: Sequence[Row]) -> str:
     """Return the name in the log. One row is enough to give the event's first title."""
     named = [row for row in rows if row.text("event_was")] or rows
@@ -238,9 +287,10 @@ def _event_name(rows: Sequence[Row]) -> str:
 
 
 def _require_distinct(events: Sequence[EventPlan]) -> None:
-    seen: dict[str, EventPlan] = {}
+    seen: dict[tuple[str, str], EventPlan] = {}
     for event in events:
-        if (other := seen.setdefault(name_key(event.name), event)) is not event:
+        other = seen.setdefault((name_key(event.name), event.external_id), event)
+        if other is not event:
             line = other.markets[0].place.line
             raise event.markets[0].place.error("event", f"line {line} gives it another title")
 

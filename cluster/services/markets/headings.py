@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from quorumbook.cluster.runtime.parsing.written_durations import UNIT_SECONDS
 from quorumbook.cluster.runtime.parsing.written_times import written_zone
 from quorumbook.cluster.services.markets.cells import DELAY_UNITS, UNITS
-from quorumbook.cluster.services.markets.columns import FIRST_TITLES, TIMES, Customs
+from quorumbook.cluster.services.markets.columns import EXTERNAL_IDS, FIRST_TITLES, TIMES, Customs
 from quorumbook.cluster.services.markets.keys import OF_ROWS
 from quorumbook.cluster.services.markets.model import Place
 
@@ -89,7 +89,7 @@ def read_headings(
             if column in TIMES:  # No release has read times in an unknown zone.
                 raise place.error(column, str(error)) from error
             customs.doubt(place, column, str(error))
-    missing = set(OF_ROWS) - {*found.columns.values(), *FIRST_TITLES}
+    missing = set(OF_ROWS) - {*found.columns.values(), *FIRST_TITLES, *EXTERNAL_IDS}
     for index, written in enumerate(names):
         if index not in found.columns:
             values = [row[index] for row in rows if row[index]]

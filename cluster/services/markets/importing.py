@@ -26,6 +26,7 @@ from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, uns
 from quorumbook.cluster.services.markets.edited_rows import ignored_edits, refuse_edited_curves
 from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
+from quorumbook.cluster.services.markets.identified_rows import with_checked_ids
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.maker.log_terms import fund
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
@@ -86,8 +87,11 @@ async def plan_import(
     await require_known_rules(client.queries)
     running = await refuse_edited_rules(client, file, catalogue)
     listings = await each(partial(steps.survey, client), file.events, steps.SURVEYED_AT_ONCE)
-    planned = Import(client.cluster_id, listings, list(file.notes))
-    if any(one.event is None for one in listings):
+    notes = list(file.notes)
+    check_ids = partial(with_checked_ids, client, notes=notes)
+    listings = await each(check_ids, listings, steps.SURVEYED_AT_ONCE)
+    planned = Import(client.cluster_id, listings, notes)
+    if any(_is_sought_by_title(one) for one in listings):
         if not is_staff(client):
             await _find_by_title(client, planned, catalogue)
         planned.notes += await _namesakes(client, listings)
@@ -172,6 +176,10 @@ def _batches(listings: Sequence[Listing]) -> Iterator[list[Listing]]:
         yield batch
 
 
+def _is_sought_by_title(listing: Listing) -> bool:
+    return listing.event is None and not listing.plan.external_id
+
+
 async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:
     """Return a note for each new event whose title the other of staff and operators is using.
 
@@ -190,7 +198,7 @@ async def _namesakes(client: Client, listings: list[Listing]) -> list[str]:
         f"{listing.plan.markets[0].place.of('event')}: {who} have listed event {number} under this "
         "title, so there will be two"
         for listing in listings
-        if listing.event is None and (number := others.get(name_key(listing.plan.name)))
+        if _is_sought_by_title(listing) and (number := others.get(name_key(listing.plan.name)))
     ]
 
 
@@ -234,8 +242,9 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
             named[name_key(event.name)] = named[name_key(title)] = event
     for index, one in enumerate(planned.listings):
         found = named.get(name_key(one.plan.name)) or named.get(name_key(one.plan.title))
-        if one.event is None and found:
-            planned.listings[index] = await steps.survey(client, one.plan, found)
+        if _is_sought_by_title(one) and found:
+            surveyed = await steps.survey(client, one.plan, found)
+            planned.listings[index] = await with_checked_ids(client, surveyed, planned.notes)
             taken.add(found.number)
     left = {
         number: entries.get((Kind.EVENT.value, number), {}).get("title") or event.name
@@ -244,7 +253,7 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
     }
     titles = LeftTitles(left)
     for one in planned.listings:
-        if one.event is None:
+        if _is_sought_by_title(one):
             titles.refuse_typo(one.plan.markets[0].place, "event", one.plan.title)
 
 
@@ -267,7 +276,9 @@ async def _match_titles(
             if found.number not in taken
         }
         for market in one.missing:
-            if market.title and (found := titled.get(name_key(market.title))):
+            # The catalogue has no say in what an external ID means.
+            is_by_title = market.title and not market.external_id and not one.plan.fingerprint
+            if is_by_title and (found := titled.get(name_key(market.title))):
                 one.markets[market.name] = found
                 taken.add(found.number)
         left = {
@@ -278,7 +289,8 @@ async def _match_titles(
         }
         titles, missing = LeftTitles(left), one.missing
         for market in missing:
-            titles.refuse_typo(market.place, "market", market.title)
+            if not market.external_id:
+                titles.refuse_typo(market.place, "market", market.title)
         planned.notes += [
             f'market {number}, "{title}", is not in the file; `market_was` marks a corrected title'
             for number, title in left.items()

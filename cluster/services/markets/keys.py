@@ -61,6 +61,10 @@ ONLY_OF_ROWS: Final = {
     "event_was": "The title with which the event was created, if you have corrected `event`. Keep "
     "it permanently.",
     "market_was": "The same for the market.",
+    "external_id": "Your own ID of the market, which it keeps for good: up to 128 letters, digits "
+    "and `._:@-`. An event with one row gets it too. A row with a feed as its `source` has none.",
+    "event_external_id": "Your own ID of the event. Rows with different IDs are different events, "
+    "even under the same title.",
     "opens": "When trading begins. By default it begins at once.",
     "closes": "When trading ends. By default, a person closes the market. Real money needs a time "
     "or `never`, which locks positions for longer if the vault freezes.",

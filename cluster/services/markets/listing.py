@@ -17,12 +17,14 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.pipelining import each, each_after_first, together
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, StatusRecord
+from quorumbook.cluster.runtime.catalogue.external_ids import keep_external_id, key_of
+from quorumbook.cluster.runtime.catalogue.notes import keep_label, kept_label
 from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.market_rules import give_grid, market_with_rules
 from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, has_real_money
 from quorumbook.cluster.runtime.venue.roles import is_staff
-from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
+from quorumbook.cluster.services.markets.model import EventPlan, ExternalIdError, MarketPlan
 from quorumbook.cluster.services.markets.safeguards import (
     is_sold_with,
     key_with_rule,
@@ -38,6 +40,8 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 SURVEYED_AT_ONCE: Final = 16
 """Events of a file, and markets of each. The two multiply, and a query whose confirmation stands
 behind thousands of others runs out of time."""
+FINGERPRINT: Final = "fingerprint"
+"""The label under which the catalogue keeps that of an event."""
 _MARGINS_SECONDS: Final = (1, 4, 16)
 """A time must be in the log's future when its command arrives, however long that takes."""
 
@@ -74,13 +78,50 @@ class Listing:
 
 def event_key(event: EventPlan) -> str:
     """Return the key with which the cluster creates an event only once."""
-    return name_key(event.name)
+    return key_of(Kind.EVENT, event.external_id) if event.external_id else name_key(event.name)
 
 
 def market_key(event: EventPlan, market: MarketPlan) -> str:
     """Return the key with which the cluster creates a market without a rule only once."""
+    if market.external_id:
+        return key_of(Kind.MARKET, market.external_id)
     key = f"{event_key(event)}\n{name_key(market.name)}"
     return f"{key}\n{market.match.rule}" if market.match else key
+
+
+def require_same_event(plan: EventPlan, found: EventRecord) -> None:
+    """Raise ExternalIdError if the event that has a plan's ID is another one."""
+    is_same = name_key(found.name) == name_key(plan.name) and plan.exclusive == bool(
+        found.exclusive
+    )
+    if plan.external_id and not is_same:
+        kind = "exclusive " * bool(found.exclusive)
+        advice = ", and a corrected title needs the first one in `event_was`"
+        raise plan.markets[0].place.conflict(
+            "external_id",
+            f"{plan.external_id} is the ID of the {kind}event {found.number}, {found.name!r}. A "
+            "new event needs a new ID" + advice * (not plan.fingerprint),
+        )
+
+
+def require_same_market(plan: MarketPlan, event: EventRecord | None, found: MarketRecord) -> None:
+    """Raise ExternalIdError if the market that has a plan's ID is another one."""
+    is_there = event is not None and found.event == event.number
+    if plan.external_id and not (is_there and name_key(found.name) == name_key(plan.name)):
+        raise plan.place.conflict(
+            "external_id",
+            f"{plan.external_id} is the ID of market {found.number}, {found.name!r}, in event "
+            f"{found.event}. A new market needs a new ID",
+        )
+
+
+def other_request(plan: EventPlan, event: EventRecord, what: str) -> ExternalIdError:
+    """Return the error for a program that repeats a listing with other content."""
+    return plan.markets[0].place.conflict(
+        "external_id",
+        f"{plan.external_id} is the ID of event {event.number}, which was listed with {what}. "
+        "Repeat the first request unchanged, or give a new event a new ID",
+    )
 
 
 async def survey(client: Client, plan: EventPlan, event: EventRecord | None = None) -> Listing:
@@ -133,6 +174,7 @@ async def create_event(client: Client, listing: Listing) -> EventRecord:
         # Not by the number in the reply, which the leader alone has chosen.
         listing.event = await client.queries.event_by_key(key, of_staff=is_staff(client))
     assert listing.event is not None
+    require_same_event(plan, listing.event)  # Another program may just have taken the ID.
     return listing.event
 
 
@@ -194,6 +236,7 @@ async def _create_market(client: Client, listing: Listing, market: MarketPlan) -
     )
     record = await client.queries.market_by_key(key, of_staff=is_staff(client))
     assert record is not None
+    require_same_market(market, event, record)
     has_existed = bool(reply.filled)
     if not has_existed:
         listing.created.add(market.name)
@@ -210,6 +253,7 @@ def describe(
     assert event is not None
     records = {one.number: one for one in listing.markets.values()}
     subjects = Subjects(cluster_id, {event.number: event}, records)
+    _keep_fingerprint(transaction, listing.plan, event, subjects)
     for begun in listing.plan.markets:
         # An earlier release may have written the texts, and ended before the log had their hash.
         if begun.name in listing.unfinished and begun.name in listing.safeguarded:
@@ -226,8 +270,21 @@ def describe(
             key = (Kind.MARKET.value, listing.markets[market.name].number)
         planned, picture = planned_entry(plan, market), pictures.get((market or plan).texts.picture)
         add_texts(transaction, key, subjects, planned, picture, is_original=not listing.is_by_hand)
+        if external_id := (market or plan).external_id:
+            keep_external_id(transaction, Kind(key[0]), key[1], subjects, external_id)
         if market is not None:
             show_repair(transaction, key[1], subjects, market)
+
+
+def _keep_fingerprint(
+    transaction: Transaction, plan: EventPlan, event: EventRecord, subjects: Subjects
+) -> None:
+    """Of two different requests with one ID, only the first gets past this and opens markets."""
+    if plan.fingerprint:
+        kept = kept_label(own_entry(transaction, Kind.EVENT, event.number, subjects), FINGERPRINT)
+        if kept not in {"", plan.fingerprint}:
+            raise other_request(plan, event, "other content")
+        keep_label(transaction, Kind.EVENT, event.number, subjects, FINGERPRINT, plan.fingerprint)
 
 
 class _Exchange:

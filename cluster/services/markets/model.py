@@ -23,6 +23,10 @@ class MarketsFileError(DeploymentError):
     """A markets file cannot be used; the message names the line and the column."""
 
 
+class ExternalIdError(MarketsFileError):
+    """An external ID belongs to something else than a row describes."""
+
+
 @dataclass(frozen=True, slots=True)
 class Place:
     """Where a row or a series stands in its file."""
@@ -39,6 +43,10 @@ class Place:
     def error(self, column: str, reason: str) -> MarketsFileError:
         """Return the error for a cell."""
         return MarketsFileError(f"{self.of(column)}: {reason}")
+
+    def conflict(self, column: str, reason: str) -> ExternalIdError:
+        """Return the error for a cell whose ID is taken."""
+        return ExternalIdError(f"{self.of(column)}: {reason}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,6 +192,8 @@ class MarketPlan:
     """Whether the rules still need the sentences that name the threshold and the tie."""
     omitted: frozenset[str] = field(default=frozenset(), compare=False)
     """The columns that its row leaves open, of those whose default is chosen at the listing."""
+    external_id: str = ""
+    """If it has one, that identifies it among all markets."""
 
     def taker_delay_ns(self, now_ns: int) -> int:
         """Return the delay with which it is listed now. A short market with a maker needs one."""
@@ -206,6 +216,10 @@ class EventPlan:
     period: Period | None = None
     spares: tuple[MarketPlan, ...] = ()
     """The places for late teams. They have no title, and their names are not in the log."""
+    external_id: str = ""
+    """If it has one, it is found by that, and its title may be that of other events too."""
+    fingerprint: str = ""
+    """A digest of the request of a program, which may repeat that request but not change it."""
 
     @property
     def with_spares(self) -> tuple[MarketPlan, ...]:

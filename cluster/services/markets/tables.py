@@ -40,7 +40,7 @@ _TEXT_OR_COMMENT: Final = re.compile(
 )
 """The group has comments and long texts. Short texts are matched so that none begins in them."""
 _NUMBERS: Final = ("price", "tick", "fees", "liquidity", "above")
-_NOT_MERGED: Final = ("market", "market_was", "price", "above")
+_NOT_MERGED: Final = ("market", "market_was", "external_id", "price", "above")
 """These differ between the markets of an event, so an empty cell does not repeat the one above."""
 
 

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 import msgspec
 
-from quorumbook.client.pipelining import together
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX, Line, line_of
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key
@@ -213,12 +213,13 @@ async def _find_other_half(office: Office, event: EventRecord) -> EventRecord | 
     is_lines = event.name.endswith(LINES_SUFFIX)
     key = name_key(family_name(event) if is_lines else event.name + LINES_SUFFIX)
     # `staff_events` lacks an event that is paid and archived, but its key tells who has listed it.
-    own, of_staff, of_operators = await together(
-        office.queries.event_by_key(name_key(event.name), of_staff=True),
-        office.queries.event_by_key(key, of_staff=True),
-        office.queries.event_by_key(key, of_staff=False),
-    )
-    return of_staff if own and own.number == event.number else of_operators
+    # An event with an external ID has neither key: a namesake's lines are those of another game.
+    asked = [(name, of_staff) for of_staff in (True, False) for name in (name_key(event.name), key)]
+    found = await each(lambda one: office.queries.event_by_key(one[0], of_staff=one[1]), asked)
+    for own, other in (found[:2], found[2:]):
+        if own and own.number == event.number:
+            return other
+    return None
 
 
 async def steps_cover(office: Office, event: int, match: Sequence[Question]) -> list[Question]:

@@ -13,7 +13,9 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in, numbers_with_id
 from quorumbook.cluster.runtime.catalogue.notes import kept_text, kept_texts
+from quorumbook.cluster.runtime.catalogue.tables import Kind
 from quorumbook.cluster.runtime.catalogue.waiting_rules import waiting_rules
 from quorumbook.cluster.runtime.output.console import price as price_text
 from quorumbook.cluster.runtime.output.console import usdc
@@ -169,6 +171,7 @@ class Reviewer:
         if not found.event or not question.is_lines:
             found.event, found.title = question.number, question.title
         found.effects.append(f"question: {question.title!r} (event {question.number})")
+        await self._add_external_id(found, question)
         if prices:
             found.effects += _answer(question, command, prices)
         elif command.kind != commands.EVENT_HALT or command in action.commands:
@@ -204,6 +207,16 @@ class Reviewer:
         decisive = decisive or about * ("text_hash" in fields)
         if decisive:
             await self._add_rules_and_notes(found, question, decisive)
+
+    async def _add_external_id(self, found: Review, question: Question) -> None:
+        """Name the ID, which is all that tells this week's game from last week's."""
+        claimed = external_id_in(question.entries.get(("event", question.number), {}))
+        if not claimed:
+            return
+        if question.number in await numbers_with_id(self._office.queries, Kind.EVENT, claimed):
+            found.effects.append(f"external ID, with the hash in the log: {claimed!r}")
+        else:
+            found.differences.append(f"external ID, {NOT_CONFIRMED}: {claimed!r}")
 
     async def _add_rules_and_notes(
         self, found: Review, question: Question, markets: list[int]

@@ -14,6 +14,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.history.database import Row, Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.change_log import read_changes
+from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in
 from quorumbook.cluster.runtime.catalogue.notes import NOTE_PREFIX, note_texts
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.questions import is_question
@@ -145,6 +146,7 @@ def _about(entry: Entry, number: int, name: str, *, may_hide: bool = False) -> A
         sides=sides,
         line=checked_line(name, rule),
         postponed="match" in rule and not entry["game_start"],
+        external_id=external_id_in(entry),
     )
 
 

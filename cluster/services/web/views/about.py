@@ -100,6 +100,7 @@ class About(msgspec.Struct, frozen=True):
     line: MatchLine | None = None
     note_texts: Mapping[bytes, str] = {}
     """By their hash. One that the log lacks is not a note."""
+    external_id: str = ""
 
 
 def with_correction(about: About, other: About) -> About:

@@ -12,6 +12,7 @@ from quorumbook.client.record_types.records import EventRecord, MarketRecord, Sc
 from quorumbook.client.record_types.staff_records import NoteRecord
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.cluster.runtime.catalogue.cancellation import CANCELLED
+from quorumbook.cluster.runtime.catalogue.external_ids import is_market_key
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.tables import FinalScore
 from quorumbook.cluster.runtime.venue.stages import Stage, Standing
@@ -104,6 +105,7 @@ class MarketView(msgspec.Struct, frozen=True):
 
     From the proposal on, `final_score` or `final_value` is what the source said at the end. Both
     are null if it has not given this result. A line names the event of its match in `match_event`.
+    `external_id` is the operator's own ID, if the market was listed with one.
     """
 
     id: int
@@ -163,13 +165,14 @@ class MarketView(msgspec.Struct, frozen=True):
     final_score: FinalScore | None = None
     final_value: str | None = None
     match_event: int | None = None
+    external_id: str | None = None
 
 
 class EventView(msgspec.Struct, frozen=True):
     """An event with its markets. Of an `exclusive` one exactly one market's YES wins.
 
     A match's `lines` are the markets of a second event, which lists leave out. That event names the
-    match in `match_event`.
+    match in `match_event`. `external_id` is the operator's own ID, if it was listed with one.
     """
 
     id: int
@@ -190,6 +193,7 @@ class EventView(msgspec.Struct, frozen=True):
     series: SeriesPeriod | None
     lines: tuple[MarketView, ...] = ()
     match_event: int | None = None
+    external_id: str | None = None
 
 
 class Book(msgspec.Struct, frozen=True):
@@ -344,7 +348,14 @@ def market_view(known: Known) -> MarketView:
         final_score=known.ending.score,
         final_value=known.ending.value,
         match_event=known.match_event or None,
+        external_id=_external_id(known),
     )
+
+
+def _external_id(known: Known) -> str | None:
+    """Return the catalogue's ID of a market, unless the log contradicts it."""
+    claimed, terms = known.about.external_id, known.details.terms
+    return claimed if claimed and (not terms or is_market_key(terms.key, claimed)) else None
 
 
 def _notes(known: Known) -> tuple[Note, ...]:
@@ -387,6 +398,7 @@ def event_view(
         log_name=record.name,
         text_changes=about.changes,
         series=about.series,
+        external_id=about.external_id or None,
     )
 
 

@@ -2965,7 +2965,7 @@ export interface components {
      * @description An event with its markets. Of an `exclusive` one exactly one market's YES wins.
      *
      *     A match's `lines` are the markets of a second event, which lists leave out. That event names the
-     *     match in `match_event`.
+     *     match in `match_event`. `external_id` is the operator's own ID, if it was listed with one.
      */
     EventView: {
       id: number;
@@ -2989,6 +2989,8 @@ export interface components {
       lines: components['schemas']['MarketView'][];
       /** @default null */
       match_event: number | null;
+      /** @default null */
+      external_id: string | null;
     };
     /**
      * MarketView
@@ -3004,6 +3006,7 @@ export interface components {
      *
      *     From the proposal on, `final_score` or `final_value` is what the source said at the end. Both
      *     are null if it has not given this result. A line names the event of its match in `match_event`.
+     *     `external_id` is the operator's own ID, if the market was listed with one.
      */
     MarketView: {
       id: number;
@@ -3071,6 +3074,8 @@ export interface components {
       final_value: string | null;
       /** @default null */
       match_event: number | null;
+      /** @default null */
+      external_id: string | null;
     };
     /**
      * Proposal
@@ -5514,7 +5519,7 @@ export interface components {
     };
     /**
      * StreamLogin
-     * @description `signature` is the HMAC-SHA256, with the key's secret, of `login`, a space and the challenge.
+     * @description `signature` is the HMAC-SHA256 of `login`, a space and the challenge, with the secret.
      */
     StreamLogin: {
       /** @enum {unknown} */
@@ -7111,6 +7116,7 @@ export interface operations {
         sort?: 'closing' | 'new' | 'starts' | 'volume';
         match?: 'all' | 'most';
         sports?: boolean;
+        external_id?: string;
         max_age?: number;
       };
       header?: never;
@@ -7152,6 +7158,7 @@ export interface operations {
         sort?: 'closing' | 'new' | 'starts' | 'volume';
         match?: 'all' | 'most';
         sports?: boolean;
+        external_id?: string;
         max_age?: number;
       };
       header?: never;
@@ -7252,6 +7259,7 @@ export interface operations {
         event?: number;
         state?: string;
         ids?: string;
+        external_id?: string;
         max_age?: number;
       };
       header?: never;

@@ -14,6 +14,7 @@ from msgspec import Meta
 from quorumbook.client.history.paging import cursor_of
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.client.search_words import words_of
+from quorumbook.cluster.runtime.catalogue.external_ids import PATTERN, numbers_with_id
 from quorumbook.cluster.runtime.catalogue.lines import LineKind
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.team_names import MATCH_MARKET
@@ -73,6 +74,7 @@ _LONGEST_MATCH_NS: Final = 3 * _MATCH_NS
 """An open match that should have begun earlier is probably postponed."""
 _NUMBER_MAX: Final = (1 << 31) - 1
 _OVER: Final = frozenset({MarketState.RESOLVED, MarketState.VOIDED})
+_ExternalId = Annotated[str, Meta(pattern=f"^{PATTERN}$")] | None
 
 
 class EventsQuery(PageQuery, frozen=True):
@@ -81,7 +83,8 @@ class EventsQuery(PageQuery, frozen=True):
     It looks in titles, descriptions and categories. If no event has all words, `match=most` lists
     those with some, except archived ones. A `closed` event waits for a result, and one that is
     `over` has it. With `periods=current` a series appears once, as its present period. `sports`
-    lists only matches, and `sort=starts` puts those in play first.
+    lists only matches, and `sort=starts` puts those in play first. `external_id` finds the event
+    that was listed with that ID, in any state, and then no other parameter counts.
     """
 
     search: Search = ""
@@ -92,6 +95,7 @@ class EventsQuery(PageQuery, frozen=True):
     sort: Literal["volume", "closing", "new", "starts"] = "volume"
     match: Literal["all", "most"] = "all"
     sports: bool = False
+    external_id: _ExternalId = None
 
 
 class CardsQuery(EventsQuery, frozen=True):
@@ -101,11 +105,15 @@ class CardsQuery(EventsQuery, frozen=True):
 
 
 class MarketsQuery(PageQuery, frozen=True):
-    """Markets of all events, of one, or those whose numbers are in `ids`, with commas."""
+    """Markets of all events, of one, or those whose numbers are in `ids`, with commas.
+
+    `external_id` takes the place of `ids`, and finds the market that was listed with that ID.
+    """
 
     event: Number | None = None
     state: str = ""
     ids: Annotated[str, Meta(pattern="^([0-9]{1,10}(,[0-9]{1,10}){0,499})?$")] = ""
+    external_id: _ExternalId = None
 
 
 class TradesQuery(msgspec.Struct, frozen=True):
@@ -168,6 +176,9 @@ async def list_events(call: Call, query: EventsQuery) -> Page[EventView]:
     """
     services = call.services
     await services.fresh()
+    if query.external_id:
+        found = await _with_external_id(services, Kind.EVENT, query.external_id)
+        return Page(await _show_events(services, found))
     if query.cursor is not None and query.cursor >= IN_ARCHIVE:
         return await _archived_events(services, query, [], query.cursor - IN_ARCHIVE)
     listed = _listed(services, query)
@@ -201,6 +212,13 @@ async def list_cards(call: Call, query: CardsQuery) -> Page[Card]:
     """List events in a short form, with the parameters and pages of `/v1/events`."""
     events = await list_events(call, query)
     return Page(await map_in_parts(card_of, events.data), events.next_cursor)
+
+
+async def _with_external_id(services: Services, kind: Kind, external_id: str) -> list[int]:
+    """Ask the nodes, so that nobody who can write the catalogue decides what an ID finds."""
+    numbers = await numbers_with_id(services.exchange.client.queries, kind, external_id)
+    await services.load(kind, numbers)
+    return numbers
 
 
 def _listed(services: Services, query: EventsQuery) -> list[Row]:
@@ -371,6 +389,9 @@ async def _markets_to_list(
     def held(numbers: Iterable[int]) -> Iterable[MarketRecord]:
         return filter(None, map(known.markets.get, numbers))
 
+    if query.external_id:
+        numbers = await _with_external_id(services, Kind.MARKET, query.external_id)
+        return held(sorted(numbers, reverse=True)), 0
     if query.ids:
         named = {int(one) for one in query.ids.split(",")}
         await known.load_markets(named)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.source import read_source
+from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Kind, entries_of, subject_of
 from quorumbook.cluster.services.web.exchange.side_names import checked_names
 from quorumbook.config.json_text import decode_json
@@ -19,6 +20,9 @@ class Title:
     market: str
     sides: tuple[str, ...] = ()
     """What YES and NO stand for, such as two teams; empty if they have no names."""
+    external_id: str | None = None
+    """Of the market. Like the titles, it is the catalogue's, and not checked against the log."""
+    event_external_id: str | None = None
 
     @property
     def whole(self) -> str:
@@ -47,17 +51,21 @@ def read_titles(transaction: Transaction, markets: Sequence[int]) -> dict[int, T
     titles = {}
     for market, name, event, event_name in rows:
         names = event_name or "", name
-        _, event_title = _names(entries.get((Kind.EVENT.value, event)), cluster, names[:1])
-        sides, title = _names(entries.get((Kind.MARKET.value, market)), cluster, names)
-        titles[market] = Title(event_title, title, sides)
+        of_event = _own(entries.get((Kind.EVENT.value, event)), cluster, names[:1])
+        of_market = _own(entries.get((Kind.MARKET.value, market)), cluster, names)
+        (_, event_title), (sides, title) = _names(of_event, names[0]), _names(of_market, name)
+        ids = external_id_in(of_market) or None, external_id_in(of_event) or None
+        titles[market] = Title(event_title, title, sides, *ids)
     return titles
 
 
-def _names(
-    entry: Entry | None, cluster: bytes, names: Sequence[str]
-) -> tuple[tuple[str, ...], str]:
-    """Return an entry's sides and title, unless it is about an earlier holder of its number."""
-    if entry is None or entry["subject"] != subject_of(cluster, *names):
-        return (), names[-1]
-    rule = decode_json(entry["resolver_rule"] or "{}")
-    return checked_names(names[-1], entry["title"] or names[-1], rule)
+def _own(entry: Entry | None, cluster: bytes, names: Sequence[str]) -> Entry:
+    """Return an entry; an empty one if it is about an earlier holder of its number."""
+    return entry if entry and entry["subject"] == subject_of(cluster, *names) else {}
+
+
+def _names(entry: Entry, name: str) -> tuple[tuple[str, ...], str]:
+    """Return an entry's sides and title."""
+    if not entry:
+        return (), name
+    return checked_names(name, entry["title"] or name, decode_json(entry["resolver_rule"] or "{}"))

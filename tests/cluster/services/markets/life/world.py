@@ -134,17 +134,17 @@ class World:
     """The exchange of a setup. `opened` makes one."""
 
     def __init__(self, setup, stack):
-        self.setup, self._stack, self._clients = setup, stack, {}
+        self.setup, self.stack, self._clients = setup, stack, {}
         driver, self._people = _exchange_without_event(setup.rules, setup.staff_limit)
         self.venue = driver.restored().venue
         self.node = SingleNode(venue=self.venue, limits=GatewayLimits(client_percent=1_000))
-        self._database = stack.enter_context(tempfile.TemporaryDirectory()) + "/texts.db"
-        Path(self._database).write_bytes(_empty_catalogue())
-        self.catalogue = stack.enter_context(closing(texts.CatalogueAccess(self._database)))
+        self.database = stack.enter_context(tempfile.TemporaryDirectory()) + "/texts.db"
+        Path(self.database).write_bytes(_empty_catalogue())
+        self.catalogue = stack.enter_context(closing(texts.CatalogueAccess(self.database)))
 
     async def start(self):
-        self._port = await self.node.gateway.start("127.0.0.1", 0)
-        self._stack.push_async_callback(self.node.gateway.stop)
+        self.port = await self.node.gateway.start("127.0.0.1", 0)
+        self.stack.push_async_callback(self.node.gateway.stop)
         olga, kind = await self.client("olga"), self.setup.kind
         if kind in FROM_FEEDS:
             await self._list_from_feed(olga, "market" if kind == "football" else self.setup.draws)
@@ -165,8 +165,8 @@ class World:
 
     async def client(self, name):
         if name not in self._clients:
-            client = Client([("127.0.0.1", self._port)], KEYS[name])
-            self._clients[name] = await self._stack.enter_async_context(client)
+            client = Client([("127.0.0.1", self.port)], KEYS[name])
+            self._clients[name] = await self.stack.enter_async_context(client)
         return self._clients[name]
 
     async def office(self, name):
@@ -278,7 +278,7 @@ class World:
         client = await self.client("olga")
         name = (await client.queries.event(event)).name
         arguments = {"event": event, "name": name, "body": body}
-        with closing(Store(open_database(self._database))) as store:
+        with closing(Store(open_database(self.database))) as store:
             request = await store.write(
                 lambda transaction: add_request(transaction, b"", action, "", arguments)
             )

@@ -1,0 +1,121 @@
+"""The columns `external_id` and `event_external_id` of a markets file."""
+
+import asyncio
+
+import pytest
+
+from quorumbook.cluster.runtime.catalogue.external_ids import confirmed_ids, external_id_in
+from quorumbook.cluster.runtime.catalogue.tables import entries_of
+from quorumbook.cluster.services.markets.directory import Directory
+from quorumbook.cluster.services.markets.file import read_markets_file
+from quorumbook.cluster.services.markets.importing import plan_import, run_import
+from quorumbook.cluster.services.markets.life.results import plan_void
+from quorumbook.cluster.services.markets.life.signing import sign
+from quorumbook.cluster.services.markets.model import ExternalIdError, MarketsFileError
+from tests.cluster.services.markets.life.world import HOUR, Setup, opened
+
+HEAD = "event,market,external_id,event_external_id,closes\n"
+JUNE, JULY = "2031-06-01 00:00 UTC", "2031-07-01 00:00 UTC"
+
+
+@pytest.fixture
+def read(tmp_path):
+    def read(text, **options):
+        (file := tmp_path / "markets.csv").write_text(text)
+        return read_markets_file(file, **options)
+
+    return read
+
+
+def ids_in(file):
+    return [(one.external_id, [row.external_id for row in one.markets]) for one in file.events]
+
+
+async def imported(world, file):
+    """Return how many markets were new, and the notes."""
+    client = await world.client("olga")
+    planned = await plan_import(client, file, world.catalogue)
+    count = len(planned.new)
+    await run_import(client, planned, world.catalogue, str)
+    return count, " ".join(planned.notes)
+
+
+def test_single_market_shares_its_id_and_merged_cells_repeat_only_the_events(read):
+    rows = "Rain,Rain,null,,\nCup,Owls,o,cup-1,\n,Foxes,,,\nCup,Owls,o2,cup-2,\n"
+
+    file = read(HEAD.replace("external_id", "External ID", 1) + rows)
+
+    assert ids_in(file) == [("null", ["null"]), ("cup-1", ["o", ""]), ("cup-2", ["o2"])]
+
+
+@pytest.mark.parametrize(
+    ("rows", "reason"),
+    [
+        ("A,A,two words,,\n", "line 2, column external_id: an external ID has up to 128"),
+        ("A,A,x,,\nB,B,x,,\n", "line 2 gives this ID to another event"),
+        ("A,A,x,,\nA,B,x,,\n", "line 2 gives this ID to another market"),
+        ("A,A,,x,\nB,B,,x,\n", "line 2 gives this ID to another event"),
+        ("A,A,,x,\nA,B,,,\n", "line 2 gives this title an ID"),
+        ("A,A,x,,\nA,A,y,,\n", "give each row an `event_external_id`"),
+    ],
+)
+def test_unclear_ids_are_refused(read, rows, reason):
+    with pytest.raises(MarketsFileError, match=reason):
+        read(HEAD + rows)
+
+
+def test_file_in_use_stays_readable_whatever_such_a_column_had(read):
+    text = "event,market,external_id,internal_id\nA,A,two words,1\nB,B,x,2\nC,C,x,3\n"
+
+    assert len(read(text, is_in_use=True).events) == 3
+
+
+@pytest.mark.integration
+def test_weekly_game_is_listed_once_for_each_id_and_the_maker_tells_them_apart(read):
+    first = f"Derby,Derby,w1,w1,{JUNE}\n"
+    second = f"Derby,Derby,w2,w2,{JULY}\n"
+
+    async def run():
+        async with opened(Setup("cup")) as world:
+            queries = (await world.client("olga")).queries
+            for rows, new in ((first, 1), (first + second, 1), (first + second, 0), (second, 0)):
+                assert await imported(world, read(HEAD + rows)) == (new, "")
+            markets = [one.number for one in await queries.markets() if one.name == "Derby"]
+            keys = [("market", number) for number in markets]
+            with world.catalogue.writing() as transaction:
+                entries = entries_of(transaction, keys)
+            claimed = {key: external_id_in(entry) for key, entry in entries.items()}
+            assert claimed == dict(zip(keys, ("w1", "w2"), strict=True))
+            assert await confirmed_ids(queries, dict.fromkeys(keys, "w2")) == {keys[1]: "w2"}
+            directory = Directory(read(HEAD + second))
+            await directory.refresh(queries)
+            assert [*directory.listed] == markets[1:]
+            for rows in ("Other,Other,w1,,\n", "Derby,Derby,w3,w1,\n", "Derby,Other,w1,w1,\n"):
+                with pytest.raises(ExternalIdError):
+                    await imported(world, read(HEAD + rows))
+
+    asyncio.run(run())
+
+
+@pytest.mark.integration
+def test_ids_that_a_file_gets_later_list_nothing_twice(read):
+    rows = "Derby,Derby,{},,{}\nPair,A,{},,never\nPair,B,,,never\n"
+
+    async def run():
+        async with opened(Setup("cup")) as world:
+            office = await world.office("olga")
+            await imported(world, read(HEAD + rows.format("", JUNE, "")))
+            later = read(HEAD + rows.format("w1", JUNE, "a"))
+
+            new, notes = await imported(world, later)
+
+            assert (new, notes.count("cannot get one later")) == (0, 3)
+            directory = Directory(later)
+            await directory.refresh(office.queries)
+            assert len(directory.listed) == 3
+            derby = await office.queries.event_by_key("derby")
+            await sign(office, await plan_void(office, derby.number, "Rain."))
+            world.pass_time(2 * HOUR)
+            assert (await imported(world, read(HEAD + rows.format("w2", JULY, ""))))[0] == 1
+
+    asyncio.run(run())
