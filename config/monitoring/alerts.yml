@@ -457,6 +457,16 @@ groups:
           summary: "The sender of webhooks cannot read the history"
           runbook_url: docs/operate/exports.md#when-the-sender-has-stopped
 
+  - name: quorumbook-desk
+    rules:
+      - alert: QuorumbookDeskFails
+        expr: up{job="quorumbook-desk"} == 0 or quorumbook_desk_healthy == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The desk's API at {{ $labels.instance }} cannot list markets or sign results"
+          runbook_url: docs/markets/desk-api.md#when-it-fails
+
   - name: quorumbook-scheduler
     rules:
       - alert: QuorumbookSchedulerFails

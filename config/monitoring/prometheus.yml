@@ -70,6 +70,10 @@ scrape_configs:
   #   static_configs:
   #     - targets: ["127.0.0.1:7600"]
 
+  # - job_name: quorumbook-desk
+  #   static_configs:
+  #     - targets: ["127.0.0.1:7419"]
+
   # - job_name: quorumbook-machine
   #   static_configs:
   #     - targets: ["127.0.0.1:7417"]

@@ -34,16 +34,17 @@ class Admission:
 
     def redeem(self, headers: Mapping[bytes, bytes]) -> str | None:
         """Return the token to the first request that has the link's secret in time."""
-        if not _bears(headers, self._secret) or self._clock() > self._link_ends:
+        if not bears(headers, self._secret) or self._clock() > self._link_ends:
             return None
         self._secret, self._token = "", secrets.token_urlsafe(32)
         return self._token
 
     def has_token(self, headers: Mapping[bytes, bytes]) -> bool:
         """Return whether a request has the token."""
-        return _bears(headers, self._token)
+        return bears(headers, self._token)
 
 
-def _bears(headers: Mapping[bytes, bytes], secret: str) -> bool:
+def bears(headers: Mapping[bytes, bytes], secret: str) -> bool:
+    """Return whether a request's authorization is this secret."""
     given = headers.get(b"authorization", b"")
     return bool(secret) and hmac.compare_digest(given, f"Bearer {secret}".encode())

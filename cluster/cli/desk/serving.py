@@ -8,6 +8,7 @@ from threading import Thread
 from typing import Final
 
 import uvicorn
+from starlette.types import ASGIApp
 
 from quorumbook.cluster.cli.desk.admission import HOST, Admission
 from quorumbook.cluster.cli.desk.requests import Desk
@@ -17,6 +18,19 @@ from quorumbook.cluster.services.markets.life.office import Office
 
 LINK_FILE: Final = "desk.html"
 """Every user of a computer can read a browser's arguments, so it gets this file, not the link."""
+
+
+def server_settings(application: ASGIApp) -> uvicorn.Config:
+    """Return the settings of a server that logs no request and believes no proxy."""
+    return uvicorn.Config(
+        application,
+        ws="none",
+        lifespan="off",
+        log_config=None,
+        access_log=False,
+        proxy_headers=False,
+        server_header=False,
+    )
 
 
 async def serve(
@@ -29,15 +43,6 @@ async def serve(
     with socket.create_server((HOST, 0)) as listening:
         admission = Admission(listening.getsockname()[1])
         desk = Desk(office, currency_in(data), admission, lambda: file.unlink(missing_ok=True))
-        config = uvicorn.Config(
-            desk,
-            ws="none",
-            lifespan="off",
-            log_config=None,
-            access_log=False,
-            proxy_headers=False,
-            server_header=False,
-        )
         if opens_browser:
             page = f'<!doctype html><meta http-equiv="refresh" content="0;url={admission.link}">'
             replace(file, page.encode())
@@ -45,6 +50,6 @@ async def serve(
             Thread(target=webbrowser.open, args=(file.as_uri(),), daemon=True).start()
         announce(admission.link)
         try:
-            await uvicorn.Server(config).serve([listening])
+            await uvicorn.Server(server_settings(desk)).serve([listening])
         finally:
             file.unlink(missing_ok=True)

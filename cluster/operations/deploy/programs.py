@@ -455,6 +455,26 @@ DynamicUser=yes
 # QUORUMBOOK_URL, and OPTIONS such as --real-money.
 EnvironmentFile=-/etc/quorumbook/agent.env""",
 )
+DESK: Final = ProgramKind(
+    name="desk",
+    title="desk's API",
+    page="markets/desk-api.md",
+    command=f"desk --api {_SERVING}",
+    role="staff",
+    port=19,
+    job="quorumbook-desk",
+    unit_data="/var/lib/quorumbook-desk",
+    unit_options="$OPTIONS",
+    unit="""
+# A user of its own, so that a web process on this machine can read neither its key nor its token.
+DynamicUser=yes
+# `quorumbook staff init` prepares this folder.
+StateDirectory=quorumbook-desk
+StateDirectoryMode=0700
+# OPTIONS such as --port.
+EnvironmentFile=-/etc/quorumbook/desk.env
+InaccessiblePaths=-/var/lib/quorumbook""",
+)
 BACKUP_TRIAL: Final = ProgramKind(
     name="backup-trial",
     title="trial of the newest backup",
@@ -496,7 +516,7 @@ OF_SETTLEMENT: Final = (CHAIN, SETTLER)
 OF_MARKETS: Final = (SCHEDULER, RESOLVER, MAKER)
 PROGRAMS: Final = (
     *(NODE, SIGNER, *OF_SETTLEMENT, CLAIMER, RECORDER, PUBLISHER, WEB, GRANTER, PAYER, BACKUP),
-    *(*OF_MARKETS, AUDIT, AGENT, EXPORTER, WEBHOOKS),
+    *(*OF_MARKETS, AUDIT, AGENT, EXPORTER, WEBHOOKS, DESK),
 )
 """In the order of their start. A web process tells users of the claimer, and needs the database."""
 MARKETS_FOLDERS: Final = tuple(one.pattern for one in OF_MARKETS)

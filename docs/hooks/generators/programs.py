@@ -7,6 +7,7 @@ from generators.markup import markdown_table
 from quorumbook.cluster.operations.deploy.programs import (
     BACKUP_DUMP,
     BACKUP_TRIAL,
+    DESK,
     EXPORTER,
     PROGRAMS,
     ProgramKind,
@@ -34,7 +35,7 @@ def _row(kind: ProgramKind) -> tuple[str, ...]:
         port += f" (unit: {kind.unit_port})" if kind.unit_port.isdecimal() else ""
         health = f"`{kind.health}`" if kind.health else "the port is open"
     start = kind.command.partition(" --")[0].replace("{chain}", "devchain")
-    start += " --follow" * (kind is EXPORTER)
+    start += " --follow" * (kind is EXPORTER) + " --api" * (kind is DESK)
     return (
         f"[{kind.title}{' N' * kind.is_numbered}](../{kind.page})",
         f"`{start.format(n='N', markets='FILE', data='DATA')}`",

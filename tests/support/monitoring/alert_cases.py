@@ -321,6 +321,9 @@ CASES: Final[dict[str, Case]] = {
     "QuorumbookWebhooksBehind": {
         f'quorumbook_webhooks_lag_seconds{{{_WEBHOOKS},receiver="backend"}}': gauge(1, 400)
     },
+    "QuorumbookDeskFails": {
+        'quorumbook_desk_healthy{instance="desk-1",job="quorumbook-desk"}': gauge(1, 0)
+    },
     "QuorumbookWebhooksStopped": {f"quorumbook_webhooks_healthy{{{_WEBHOOKS}}}": gauge(1, 0)},
     "QuorumbookHistoryUnpublished": {
         f"quorumbook_history_publisher_lag_seconds{{{_RECORDER}}}": gauge(1, 90)

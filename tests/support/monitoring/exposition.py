@@ -12,6 +12,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from quorumbook.client.agent.exchange import Exchange
 from quorumbook.client.agent.http_server import Readings
 from quorumbook.client.agent.server import AgentServer
+from quorumbook.cluster.cli.desk.api.metrics import ApiStatus
 from quorumbook.cluster.operations.launch.upkeep.reporter import (
     DATABASE,
     DUMPED,
@@ -92,6 +93,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
         ],
         "Exporters": [Exporter()],
         "The sender of webhooks": [WebhookStatus(["backend"])],
+        "The desk's API": [ApiStatus()],
         "Schedulers": [Scheduler(markets, unused, unused)],
         "Resolvers": [ResolverMetrics(ResolverStatus())],
         "The market maker": [MakerMetrics(MakerStatus())],

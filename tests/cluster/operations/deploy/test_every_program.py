@@ -37,6 +37,7 @@ from quorumbook.config import Endpoint
 from tests.support.free_ports import free_ports
 from tests.support.history.nats_server import nats_server
 from tests.support.series_file import SERIES
+from tests.support.staff import appoint_staff
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 
@@ -53,6 +54,7 @@ NEEDS: Final = {
         "maker",
         "exporter",
         "webhooks",
+        "desk",
     ),
     "chain": ("settler", "claimer", "payer", "vault-audit"),
     "nats": ("publisher",),
@@ -97,6 +99,10 @@ class Site:
             self.addresses[kind.name] = Endpoint(LOCAL_HOST, port)
             words = kind.words(data=self.root, metrics=self.addresses[kind.name])
             start(SideProcess(self.root / kind.name, (*words, *more)))
+        (member,) = appoint_staff(self.terminal, self.root.parent, "service")
+        self.addresses["desk"] = Endpoint(LOCAL_HOST, free_ports(1)[0])
+        words = programs.DESK.words(data=member.data, metrics=self.addresses["desk"])
+        start(SideProcess(self.root / "desk", (*words, "--port", "0")))
         folder = self.root / "signer"
         folder.mkdir()
         make_key(folder / "signer.key")
