@@ -11,10 +11,9 @@ import signal
 import subprocess
 import sys
 import time
-from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
+from typing import Any, NamedTuple
 
 from nacl.signing import SigningKey
 
@@ -23,11 +22,21 @@ from quorumbook.cluster.runtime.local.deployment import write_key
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.contracts import deploy
 from quorumbook.contracts.addresses import checksummed
+from tests.benchmarks.process_usage import seconds_of
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 
 _KILLS = 3
 _PARTS = 5
-_PAUSE_SECONDS = 0.05
+_FIRST_PAYMENT = 2
+_PAUSE_SECONDS = 0.2
+
+
+class Mark(NamedTuple):
+    """What a run has taken since the previous look."""
+
+    nonces: range
+    seconds: float
+    processor_seconds: float
 
 
 class Import:
@@ -42,8 +51,8 @@ class Import:
         write_key(self.key, SigningKey.generate())
         self.wallet = deploy.address(checksummed(Wallet.load(self.key).address))
         exchange.give(self.wallet, sum(self.amounts.values()) + 10**8, 10**18)
-        self.sending: list[float] = []
-        """For each nonce, the seconds of sending until it was used. Starts do not count."""
+        self.marks: list[Mark] = []
+        """One for each look that has found more nonces used."""
 
     def run(self, kill_at: int | None = None) -> Any:
         """Return the command's result, or kill it when the wallet has used so many nonces."""
@@ -54,17 +63,17 @@ class Import:
             stdout=subprocess.PIPE,
             env=os.environ | {"QUORUMBOOK_RPC": " ".join(exchange.chain.providers)},
         ) as process:
-            self.sending += self.sending[-1:] * (
-                eth.get_transaction_count(self.wallet) - len(self.sending)
-            )
-            zero = None
+            used, last = eth.get_transaction_count(self.wallet), None
             while process.poll() is None:
                 nonce = eth.get_transaction_count(self.wallet)
-                if nonce > len(self.sending):
-                    # The first two transactions are the approval and the announcement.
-                    if zero is None or len(self.sending) <= 2:
-                        zero = time.monotonic() - max(self.sending, default=0)
-                    self.sending += [time.monotonic() - zero] * (nonce - len(self.sending))
+                if nonce > used:
+                    now = time.monotonic(), seconds_of(process.pid)
+                    # Starts do not count, nor the approval and the announcement with their wait.
+                    if last and used > _FIRST_PAYMENT:
+                        self.marks.append(
+                            Mark(range(used, nonce), now[0] - last[0], now[1] - last[1])
+                        )
+                    used, last = nonce, now
                 if kill_at is not None and nonce >= kill_at:
                     process.kill()
                     assert process.wait() == -signal.SIGKILL
@@ -104,12 +113,26 @@ def main() -> None:
         seconds = time.monotonic() - began
         assert work.credited() == work.amounts
         assert (result["credited"]["count"], result["open"]) == (rows, [])
-        ends = [work.sending[2 + (rows - 1) * part // _PARTS] for part in range(_PARTS + 1)]
-        rates = [rows / _PARTS / max(b - a, _PAUSE_SECONDS) for a, b in pairwise(ends)]
+        parts: list[list[Mark]] = [[] for _ in range(_PARTS)]
+        for mark in work.marks:
+            parts[min(_PARTS - 1, mark.nonces.start * _PARTS // rows)].append(mark)
+        sums = [
+            (
+                sum(len(m.nonces) for m in one),
+                sum(m.seconds for m in one),
+                sum(m.processor_seconds for m in one),
+            )
+            for one in parts
+            if one
+        ]
         transactions, gas = work.gas(block)
         print_lines(
             f"{rows:,} balances, each credited once, in {seconds:.0f} s with {_KILLS} kills: "
             f"{rows / seconds:.1f} a second",
-            f"deposits a second in each fifth: {', '.join(f'{one:.1f}' for one in rates)}",
+            *(
+                f"part {number}: {count / wall:.1f} a second, and {1_000 * own / count:.1f} ms "
+                "of the command's processor time for each"
+                for number, (count, wall, own) in enumerate(sums, 1)
+            ),
             f"{transactions:,} transactions, {gas:,} gas, {gas // rows:,} for each balance",
         )

@@ -17,7 +17,7 @@ from quorumbook.cluster.cli.commands.options.key_options import wallet_option
 from quorumbook.cluster.cli.commands.options.questions import require_yes
 from quorumbook.cluster.cli.commands.reporting.failures import failures_explained
 from quorumbook.cluster.cli.commands.reporting.result import Result, prints_result
-from quorumbook.cluster.cli.commands.settlement.vault_options import Access, rpc_option
+from quorumbook.cluster.cli.commands.settlement.vault_options import Access, address, rpc_option
 from quorumbook.cluster.cli.commands.venue_access import read
 from quorumbook.cluster.runtime.output.console import ether, usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -45,9 +45,10 @@ _LINES_SHOWN: Final = 20
     "--allow-contracts", is_flag=True, help="Also pay contracts, if they can trade and withdraw."
 )
 @click.option(
-    "--ignore-other-imports",
-    is_flag=True,
-    help="Go on although another wallet has an unfinished import. If that one goes on too, rows "
+    "--ignore-import-of",
+    metavar="ADDRESS",
+    multiple=True,
+    help="Go on although this other wallet has an unfinished import. If that one goes on too, rows "
     "can be paid twice.",
 )
 @click.option(
@@ -65,7 +66,7 @@ def import_balances(
     key: Path | None,
     dry_run: bool,
     allow_contracts: bool,
-    ignore_other_imports: bool,
+    ignore_import_of: tuple[str, ...],
     max_gas_price: int | None,
     yes: bool,
     rpc: str | None,
@@ -86,11 +87,12 @@ def import_balances(
     from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     del yes  # `is_asking` reads it.
+    ignored = [*map(address, ignore_import_of)]
     with failures_explained(ChainError, SignerError), Progress() as show, asyncio.Runner() as loop:
         balances = read_balances(file)
         wallet = _open_wallet(Access(data, key, rpc), max_gas_price)
         try:
-            importer = Importer(wallet, balances.rows, show, ignores_others=ignore_other_imports)
+            importer = Importer(wallet, balances.rows, show, ignored=ignored)
             plan = loop.run(make_plan(importer, _exchange(data), allows_contracts=allow_contracts))
             plan.notes[:0] = balances.notes
             plan.problems.extend(balances.problems)
@@ -175,13 +177,11 @@ def _unsent(plan: Plan, importer: Importer, cursor: int) -> Result:
     record = _record(plan, importer, cursor, plan.problems, plan.obstacles)
     is_refused = bool(plan.problems or plan.obstacles)
     end = "correct this, and repeat the command" if is_refused else "all rows can be taken"
-    lines = [*_problem_lines(plan.problems), *plan.obstacles, f"nothing was sent: {end}"]
-    return Result(record, *lines, failed=is_refused)
+    lines = [*importer.newest.repeated(), *_problem_lines(plan.problems), *plan.obstacles]
+    return Result(record, *lines, f"nothing was sent: {end}", failed=is_refused)
 
 
 def _import(plan: Plan, importer: Importer, data: Path, loop: asyncio.Runner) -> Result:
-    from quorumbook.cluster.runtime.chain.vault_chain import ChainError
-
     cursor, reasons = 0, []
 
     def read_cursor() -> int:
@@ -193,14 +193,14 @@ def _import(plan: Plan, importer: Importer, data: Path, loop: asyncio.Runner) ->
     try:
         loop.run(importer.pay())
         _await_credit(importer, read_cursor)
-    except (ChainError, DeploymentError, KeyboardInterrupt) as error:
+    except (DeploymentError, KeyboardInterrupt) as error:
         reasons.append(str(error) or "it was interrupted")
         try:
             loop.run(importer.look())
-        except ChainError:
+        except DeploymentError:
             reasons.append("the chain does not answer, so more may be deposited than this shows")
         read_cursor()
-    problems = [*importer.newest.problems(), *importer.refused.values()] if reasons else []
+    problems = importer.problems()
     record = _record(plan, importer, cursor, problems, reasons)
     paid = list(importer.newest.paid())
     lines = [f"credited: {_sum([row for row, one in paid if one.number <= cursor])}"]
@@ -208,10 +208,10 @@ def _import(plan: Plan, importer: Importer, data: Path, loop: asyncio.Runner) ->
         lines.append(f"deposited, and not credited yet: {_sum(waiting)}, {_places(waiting)}")
     if unpaid := importer.newest.unpaid():
         lines.append(f"not deposited yet: {_sum(unpaid)}, {_places(unpaid)}")
+    lines += [*importer.newest.repeated(), *_problem_lines(problems)]
     if reasons:
-        lines += [*_problem_lines(problems), f"the import has stopped: {'; '.join(reasons)}"]
-        lines.append("Repeat the command to go on. Nobody is paid twice.")
-    return Result(record, *lines, failed=bool(reasons))
+        lines += [f"the import has stopped: {'; '.join(reasons)}", "Repeat the command to go on."]
+    return Result(record, *lines, failed=bool(reasons or problems))
 
 
 def _await_credit(importer: Importer, read_cursor: Callable[[], int]) -> None:
@@ -268,5 +268,5 @@ def _record(
         ],
         "problems": [one._asdict() for one in sorted(problems)],
         "stopped": reasons,
-        "notes": plan.notes,
+        "notes": [*plan.notes, *ledger.repeated()],
     }

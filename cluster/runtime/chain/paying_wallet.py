@@ -105,6 +105,7 @@ class PayingWallet:
             raise ChainError(f"the chain: {error}") from error
         is_development = chain_id in deploy.DEVELOPMENT_CHAINS
         fee_max = fee_max or (FEE_MAX if is_development else GAS_PRICE_MAX)
+        self.fee_max: Final = fee_max
         self._depth: Depth = "safe" if is_development else "finalized"
         self._nodes = RpcNodes(
             [url], chain_id, timeout_s=TIMEOUT_MS / 1e3, logs_range=LOGS_RANGE, needs_two=True
@@ -177,6 +178,14 @@ class PayingWallet:
         async def work(view: View) -> list[bool]:
             found = await view.read(self._vault, *(("accounts", one) for one in accounts))
             return [bool(exit_at) for ((_, exit_at),) in found]
+
+        return await self._nodes.ask("latest", work)
+
+    async def is_closed(self) -> bool:
+        """Return whether the vault is paused or frozen, and so takes no deposits."""
+
+        async def work(view: View) -> bool:
+            return any(one for (one,) in await view.read(self._vault, ("paused",), ("frozenAt",)))
 
         return await self._nodes.ask("latest", work)
 

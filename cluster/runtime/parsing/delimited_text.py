@@ -82,6 +82,8 @@ class DelimitedText:
             if line.replace(self._heading.delimiter, "").strip(' "\n\t')
         ]
         """A sentence for each line that has text and is not a row. `whole_rows` adds to them."""
+        self.too_wide: set[int] = set()
+        """The lines of the rows in which `whole_rows` has found empty fields beyond the names."""
 
     @property
     def thousands(self) -> str:
@@ -130,6 +132,8 @@ class DelimitedText:
                         line, "these headings differ from the first; a file has one table"
                     )
                 elif row:
+                    if len(fields) > len(names):
+                        self.too_wide.add(line)
                     yield line, row
                 done = reader.line_num
         except csv.Error as error:

@@ -1,7 +1,7 @@
 """Reads a file of wallets and amounts, and names each row that cannot be right."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from itertools import product
 from pathlib import Path
@@ -15,7 +15,7 @@ from quorumbook.cluster.runtime.parsing.delimited_text import (
 )
 from quorumbook.cluster.runtime.parsing.written_numbers import is_decimal_mark, written_number
 from quorumbook.config.text_files import TextFileError
-from quorumbook.contracts.addresses import parse_address
+from quorumbook.contracts.addresses import checksummed, parse_address
 from quorumbook.node.domain.units import MAX_SUPPLY, MICRO_USDC_PER_USDC
 
 _WALLETS: Final = ("wallet", "address", "wallet_address")
@@ -27,6 +27,8 @@ _AMOUNTS: Final = (
 _CURRENCY: Final = re.compile(r"^(?:\$|USDC?)\s?|\s?(?:\$|USDC?)$", re.IGNORECASE)
 _TWO_READINGS: Final = re.compile(r"([1-9]\d{0,2})([.,])(\d{3})", re.ASCII)
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?", re.ASCII)
+_GROUP: Final = re.compile(r"\d{3}(?:\.\d+)?", re.ASCII)
+_ADDRESS: Final = re.compile(r"\b(?:0[xX])?([0-9a-fA-F]{40})\b")
 _KEYLESS: Final = 1 << 32
 """Nobody has the key of a lower address, such as 0 or 0xdead."""
 
@@ -60,7 +62,8 @@ def read_balances(file: Path) -> Balances:
     found = Balances({}, [], [])
     misfits: list[DelimitedTextError] = []
     try:
-        table, places = _table(saved_text(file.read_bytes(), str(file), found.notes))
+        text = saved_text(file.read_bytes(), str(file), found.notes)
+        table, places = _table(text)
         lines = list(table.whole_rows(misfits))
     except TextFileError as error:
         raise DeploymentError(str(error)) from error
@@ -72,9 +75,10 @@ def read_balances(file: Path) -> Balances:
     if unused := [one for place, one in enumerate(table.heading[1]) if one and place not in places]:
         found.notes.append(f"these columns are not used: {', '.join(unused)}")
     found.problems.extend(Problem(one.line, str(one)) for one in misfits)
-    if table.thousands == ",":
-        found.problems.extend(_split_amounts(lines, places[1]))
-    _add_rows(found, [(line, fields[places[0]], fields[places[1]]) for line, fields in lines])
+    found.problems.extend(_shifted(table, lines, places[1]))
+    cells = [(line, fields[places[0]], fields[places[1]]) for line, fields in lines]
+    found.problems.extend(_unread(text, cells, {one.line for one in misfits}))
+    _add_rows(found, cells)
     found.problems.sort()
     return found
 
@@ -97,22 +101,45 @@ def _table(text: str) -> tuple[DelimitedText, list[int]]:
     raise errors[0]
 
 
-def _split_amounts(lines: Sequence[tuple[int, list[str]]], place: int) -> list[Problem]:
-    """Find amounts such as 1,000 without quotes, whose end has slipped into an empty column."""
-    cells = [(line, row[place], row[place + 1]) for line, row in lines if row[place + 1 :]]
-    if all(_NUMBER.fullmatch(after) for _, _, after in cells) and len(cells) > 1:
-        return []
-    return [
-        Problem(line, f"'{amount},{after}' may be one amount; if it is not, write {amount}.0")
-        for line, amount, after in cells
-        if _CURRENCY.sub("", amount).isdecimal() and _NUMBER.fullmatch(after)
-    ]
+def _shifted(
+    table: DelimitedText, lines: Sequence[tuple[int, list[str]]], place: int
+) -> Iterator[Problem]:
+    """Find rows in which a separator without quotes, as in 1,000, has moved the later cells."""
+    is_unnamed, split = not any(table.heading[1][place + 1 : place + 2]), {}
+    has_numbers = False
+    for line, row in lines if table.thousands == "," else ():
+        amount, after = (*row[place : place + 2], "")[:2]
+        if not _NUMBER.fullmatch(after):
+            continue
+        is_whole, is_odd = (
+            _CURRENCY.sub("", amount).isdecimal(),
+            is_unnamed or line in table.too_wide,
+        )
+        if is_whole and (is_odd or _GROUP.fullmatch(after)):
+            split[line] = is_odd, f"'{amount},{after}' may be one amount; if not, write {amount}.0"
+        else:
+            has_numbers = True
+    for line, _ in lines:
+        if line in split and (split[line][0] or not has_numbers):
+            yield Problem(line, split[line][1])
+        elif line in table.too_wide and len(table.too_wide) < len(lines):
+            yield Problem(
+                line, "it has more cells than the headings; a separator in one needs quotes"
+            )
+
+
+def _unread(text: str, cells: Sequence[tuple[int, str, str]], named: set[int]) -> Iterator[Problem]:
+    """Find wallets above the headings, or in lines that a stray quotation mark has swallowed."""
+    rows, wallets = named | {one[0] for one in cells}, {one[1][-40:] for one in cells}
+    for line, content in enumerate(text.split("\n"), 1):
+        if line not in rows and {*_ADDRESS.findall(content)} - wallets:
+            yield Problem(line, "it has an address, but stands above the headings or inside quotes")
 
 
 def _add_rows(found: Balances, cells: Sequence[tuple[int, str, str]]) -> None:
     marks = [one for one in ".," if is_decimal_mark(one, (amount for _, _, amount in cells))]
     first_lines: dict[bytes, int] = {}
-    empty = 0
+    empty = unchecked = 0
     for line, wallet, written in cells:
         reasons, owner, amount = [], b"", 0
         try:
@@ -128,9 +155,12 @@ def _add_rows(found: Balances, cells: Sequence[tuple[int, str, str]]) -> None:
         found.problems.extend(Problem(line, one) for one in reasons)
         if not reasons and amount:
             found.rows[owner] = Row(line, owner, amount)
+            unchecked += wallet[-40:] != checksummed(owner)[2:]
         empty += not reasons and not amount
     if empty:
         found.notes.append(f"rows with the amount 0, which get no deposit: {empty:,}")
+    if unchecked:
+        found.notes.append(f"addresses without a checksum, so no typing error shows: {unchecked:,}")
 
 
 def _owner(text: str) -> bytes:

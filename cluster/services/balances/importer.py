@@ -2,10 +2,11 @@
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from functools import partial
 from typing import Final
 
-from quorumbook.cluster.runtime.chain.paying_wallet import PayingWallet, Payment
+from quorumbook.cluster.runtime.chain.paying_wallet import Holdings, PayingWallet, Payment
 from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -35,7 +36,7 @@ def rounds_for(count: int) -> int:
 
 
 class Importer:
-    """One run. Its methods raise ChainError and ImportStoppedError."""
+    """One run. Its methods raise ImportStoppedError."""
 
     def __init__(
         self,
@@ -43,12 +44,12 @@ class Importer:
         rows: Mapping[bytes, Row],
         show: Callable[[str], None],
         *,
-        ignores_others: bool = False,
+        ignored: Collection[bytes] = (),
     ) -> None:
-        """With `ignores_others`, the unfinished rounds of other wallets do not stop it."""
+        """Do not stop for the unfinished rounds of the `ignored` wallets."""
         self.wallet: Final = wallet
         self.show: Final = show
-        self._ignores_others: Final = ignores_others
+        self._ignored: Final = {wallet.address, *ignored}
         self.final: Final = Ledger(rows, wallet)
         self.newest = self.final
         """As of the last `look`."""
@@ -66,7 +67,7 @@ class Importer:
         return self.newest
 
     async def _read(self, ledger: Ledger, *, is_final: bool) -> Ledger:
-        while not await ledger.read_page(is_final=is_final):
+        while not await self.retried(partial(ledger.read_page, is_final=is_final)):
             self.show(f"reading the vault's deposits: {ledger.cursor:,}")
         return ledger
 
@@ -80,10 +81,9 @@ class Importer:
         return [
             f"{checksummed(payer)} has an unfinished import, which may pay the same rows. Finish "
             "it with that wallet. If it is a stranger's, or its key is gone and no run has used it "
-            "for an hour, add --ignore-other-imports"
+            f"for an hour, add --ignore-import-of {checksummed(payer)}"
             for payer, one in ledger.rounds.items()
-            if payer != self.wallet.address and one.announcement.number < before
-            if not self._ignores_others
+            if payer not in self._ignored and one.announcement.number < before
         ]
 
     async def retried[Result](self, work: Callable[[], Awaitable[Result]]) -> Result:
@@ -95,12 +95,12 @@ class Importer:
             except ChainError as error:
                 since = min(since, time.monotonic())
                 if time.monotonic() >= max(since, self._advanced_at) + RETRY_SECONDS:
-                    raise
+                    raise ImportStoppedError(str(error)) from error
                 self.show(f"trying again: {error}")
                 await asyncio.sleep(self.pause)
 
     async def pay(self) -> None:
-        """Return when each row has a final payment. Call `look` first."""
+        """Return when each row has a final payment or a problem. Call `look` first."""
         # Only the round that the operator was shown. Two runs would otherwise end each other's.
         self._abandoned, self._advanced_at = self.round_of_other_rows(), time.monotonic()
         while not await self.retried(self._step):
@@ -109,9 +109,8 @@ class Importer:
     async def _step(self) -> bool:
         """Do what comes next; return whether all is done."""
         final, address = await self._read(self.final, is_final=True), self.wallet.address
-        _require_no_problems(final)
-        own, unpaid = final.rounds.get(address), final.unpaid()
-        if own and self._noted((await self.wallet.holdings()).nonce) < own.nonces.stop:
+        own, unpaid = final.rounds.get(address), self._has_payable(final)
+        if own and (await self._holdings()).nonce < own.nonces.stop:
             rows = final.rows_of(own)
             if rows is not None or unpaid:
                 await self._finish(own, rows)
@@ -121,31 +120,43 @@ class Importer:
             return True
         newest = await self.look()
         self._noted(newest.nonce)
-        if address in newest.rounds or all(one.owner in self.refused for one in newest.unpaid()):
+        if address in newest.rounds or not self._has_payable(newest):
             await self._await_final(newest)
         else:
             await self._announce(newest)
         return False
 
-    def _noted(self, nonce: int) -> int:
+    def problems(self) -> list[Problem]:
+        """Return the rows that this run has had to leave out."""
+        refused = (one for owner, one in self.refused.items() if owner not in self.newest.payments)
+        return [*self.newest.problems(), *refused]
+
+    def _has_payable(self, ledger: Ledger) -> bool:
+        left_out = self.refused.keys() | ledger.doubts.keys()
+        return any(one.owner not in left_out for one in ledger.unpaid())
+
+    async def _holdings(self) -> Holdings:
+        held = await self.retried(self.wallet.holdings)
+        self._noted(held.nonce)
+        return held
+
+    def _noted(self, nonce: int) -> None:
         """Note the wallet's next nonce, and give up if it stays the same for too long."""
         if nonce > self._nonce:
             self._nonce, self._advanced_at = nonce, time.monotonic()
         if time.monotonic() > self._advanced_at + STUCK_SECONDS:
             raise ImportStoppedError("no transaction was executed or became final for two hours")
-        return nonce
 
     async def _announce(self, newest: Ledger) -> None:
-        _require_no_problems(newest)
         if others := self.other_imports(newest):
-            raise ImportStoppedError(others[0])
+            raise ImportStoppedError("; ".join(others))
         if self._rounds_left <= 0:
             raise ImportStoppedError(
                 f"{_SPARE_ROUNDS} more rounds have not paid all rows: stop whatever else sends "
                 f"transactions of {checksummed(self.wallet.address)}"
             )
         self.show("announcing the next round")
-        held = await self.wallet.holdings()
+        held = await self._holdings()
         if held.allowance < held.usdc:
             await self.wallet.approve()
         else:
@@ -153,14 +164,11 @@ class Importer:
 
     async def _await_final(self, newest: Ledger) -> None:
         """Wait until what the wallet has sent is final, or a reorganisation has undone it."""
-        unpaid = self.final.unpaid()
-        if unpaid and all(one.owner in self.refused for one in unpaid):
-            raise ImportStoppedError("the vault refuses the remaining rows")
         while True:
             self.show(f"{bar(len(newest.payments), len(newest.rows))} sent; waiting for finality")
             await asyncio.sleep(self.pause)
             is_final = (await self._read(self.final, is_final=True)).nonce >= newest.nonce
-            if is_final or self._noted((await self.wallet.holdings()).nonce) < newest.nonce:
+            if is_final or (await self._holdings()).nonce < newest.nonce:
                 return
 
     async def _finish(self, own: Round, rows: list[Row] | None) -> None:
@@ -171,9 +179,9 @@ class Importer:
                 "stop it, and repeat this command"
             )
         if rows and (others := self.other_imports(self.final, own.announcement.number)):
-            raise ImportStoppedError(others[0])
+            raise ImportStoppedError("; ".join(others))
         later = len(self.final.unpaid()) - sum(map(self._is_unpaid, rows or ()))
-        while self._noted((held := await self.wallet.holdings()).nonce) < own.nonces.stop:
+        while (held := await self._holdings()).nonce < own.nonces.stop:
             if held.nonce not in own.nonces:
                 raise ChainError("the chain's node lags behind its own final block")
             place, left = own.nonces.index(held.nonce), own.nonces.stop - held.nonce
@@ -189,7 +197,7 @@ class Importer:
         self._rounds_left -= rows is not None
 
     def _is_unpaid(self, row: Row) -> bool:
-        return row.owner not in self.final.payments
+        return row.owner not in self.final.payments and row.owner not in self.final.doubts
 
     async def _send(self, nonce: int, rows: list[Row], held: int) -> None:
         payments = {
@@ -206,8 +214,3 @@ class Importer:
             self.refused[owner] = Problem(row.line, reason)
             del payments[row]
         await self.wallet.pay(nonce, [payments.get(row) for row in rows])
-
-
-def _require_no_problems(ledger: Ledger) -> None:
-    if ledger.problems():
-        raise ImportStoppedError("some rows have got other deposits meanwhile")

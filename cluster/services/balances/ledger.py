@@ -29,6 +29,10 @@ MARK: Final = b"quorumbook import"
 _ROUND_MARK: Final = b"quorumbook round"
 _ROUND: Final = struct.Struct(f">{len(_ROUND_MARK)}sQH32s")
 _BY_HAND: Final = "Remove the row, and pay what is missing with `quorumbook account deposit`"
+_MOVED: Final = (
+    "has cash from an earlier vault. Imports into that vault cannot be seen here, also for rows "
+    "that are not named: use a file with only the users who were never imported"
+)
 
 
 class Round(NamedTuple):
@@ -68,12 +72,13 @@ class Ledger:
         self.nonce = 0
         """The next one of the paying wallet."""
         self._ends: dict[bytes, int] = {}
-        self._doubts: dict[bytes, str] = {}
+        self.doubts: dict[bytes, str] = {}
+        """By owner, why a deposit that is no import may have been its balance."""
 
     def copy(self) -> Ledger:
         """Return a ledger that can read on without changing this one."""
         other = copy(self)
-        for name in ("payments", "accounts", "rounds", "_ends", "_doubts"):
+        for name in ("payments", "accounts", "rounds", "_ends", "doubts"):
             setattr(other, name, dict(getattr(self, name)))
         return other
 
@@ -110,10 +115,10 @@ class Ledger:
         if one.mark == MARK:
             self.payments[one.owner] = (*self.payments.get(one.owner, ()), one)
         elif one.is_moved:
-            self._doubts[one.owner] = "has cash from an earlier vault, which may be this balance"
+            self.doubts[one.owner] = _MOVED
         elif is_by_hand and one.amount == self.rows[one.owner].amount:
-            self._doubts[one.owner] = (
-                "has got this amount from the wallet before, without an import"
+            self.doubts[one.owner] = (
+                f"has got this amount from the wallet without an import. {_BY_HAND}"
             )
 
     def unpaid(self) -> list[Row]:
@@ -129,15 +134,25 @@ class Ledger:
 
     def problems(self) -> list[Problem]:
         """Return the rows of which only a person can say what they are still owed."""
-        reasons = {owner: why for owner, why in self._doubts.items() if owner not in self.payments}
+        reasons = {owner: why for owner, why in self.doubts.items() if owner not in self.payments}
         for owner, payments in self.payments.items():
             if all(one.amount != self.rows[owner].amount for one in payments):
                 amount, payer = usdc(payments[0].amount), checksummed(payments[0].payer)
-                reasons[owner] = f"was imported with another amount: {amount} USDC, by {payer}"
+                reasons[owner] = f"was imported with another amount: {amount} USDC, by {payer}. "
+                reasons[owner] += _BY_HAND
         return sorted(
-            Problem(self.rows[owner].line, f"{checksummed(owner)} {reason}. {_BY_HAND}")
+            Problem(self.rows[owner].line, f"{checksummed(owner)} {reason}")
             for owner, reason in reasons.items()
         )
+
+    def repeated(self) -> list[str]:
+        """Return a sentence for each row with several payments. A stranger can cause that."""
+        return [
+            f"line {self.rows[owner].line} was paid more than once: "
+            + ", ".join(f"{usdc(one.amount)} USDC by {checksummed(one.payer)}" for one in payments)
+            for owner, payments in self.payments.items()
+            if len(payments) > 1
+        ]
 
     def announcement(self, rows: Sequence[Row]) -> Payment:
         """Return the deposit that begins a round for the first of the unpaid rows."""

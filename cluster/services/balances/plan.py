@@ -52,8 +52,8 @@ class Plan(NamedTuple):
 
 
 async def make_plan(importer: Importer, exchange: Exchange, *, allows_contracts: bool) -> Plan:
-    """Read the chain, and check each row that has no payment yet. Raises ChainError."""
-    wallet, ledger = importer.wallet, await importer.retried(importer.look)
+    """Read the chain, and check each row that has no payment yet. Raises ImportStoppedError."""
+    wallet, ledger = importer.wallet, await importer.look()
     rows, own = ledger.unpaid(), ledger.rounds.get(wallet.address)
     problems = ledger.problems()
     problems += [Problem(row.line, why) for row in rows for why in _faults(row, wallet, exchange)]
@@ -72,6 +72,8 @@ async def make_plan(importer: Importer, exchange: Exchange, *, allows_contracts:
         plan.obstacles.extend(importer.other_imports(ledger, before))
         new = sum(one.owner not in ledger.accounts for one in rows)
         plan.obstacles.extend(_shortages(plan, wallet, exchange, new))
+        if await importer.retried(wallet.is_closed):
+            plan.obstacles.append("the vault is paused or frozen, and takes no deposits")
     if unused:
         plan.notes.append(
             "an unfinished import of this wallet has other rows. It is ended first, with "
@@ -91,7 +93,7 @@ def _faults(row: Row, wallet: PayingWallet, exchange: Exchange) -> Iterator[str]
     if row.owner in exchange.blocked:
         yield f"{name} is on the exchange's block list"
     if row.amount < least:
-        yield f"{usdc(row.amount)} USDC are below the vault's minimum of {usdc(least)}"
+        yield f"{usdc(row.amount)} USDC are below the vault's minimum: write {usdc(least)} or 0"
 
 
 async def _leavers(importer: Importer, rows: Sequence[Row]) -> list[Problem]:
@@ -131,6 +133,8 @@ def _shortages(plan: Plan, wallet: PayingWallet, exchange: Exchange, new: int) -
         yield f"{name} lacks {usdc(missing)} USDC: send it some"
     if (missing := plan.gas * plan.gas_price - plan.held.wei) > 0:
         yield f"{name} lacks {ether(missing)} ETH for the gas: send it some"
+    if plan.gas_price > wallet.fee_max:
+        yield f"gas costs more than {wallet.fee_max / 10**9:g} gwei: wait, or raise --max-gas-price"
     if exchange.deposited + needed > MAX_SUPPLY:
         yield "the total is more than the exchange can hold"
     if new and exchange.accounts + new > exchange.accounts_max:

@@ -72,10 +72,30 @@ def test_three_digits_are_decimals_only_if_other_rows_show_it(tmp_path: Path, am
     assert "two ways" in problem.reason
 
 
+@pytest.mark.parametrize(
+    ("text", "lines"),
+    [
+        ("wallet,amount,id,note\n{},20.50,17,\n{},1,250.50,18,\n{},3.25,19,vip", [3]),
+        ("wallet,amount,note\n{},1,250.50,\n{},2,000.00,", [2, 3]),
+        ("wallet,amount,\n{},12,50\n{},7,99", [2, 3]),
+        ("wallet,name,id,amount,note\n{},shop,17,5,\n{},shop, north,18,6,", [3]),
+        ('wallet,amount,name\n{},5,"big\n{},600,shop\n{},7,12 inch"', [3, 4]),
+        ("{},5\nwallet,amount\n{},6", [1]),
+        ("wallet,amount,referrer\n{},20,170\n{},1,4711\n{},3.5,", []),
+        ("wallet,amount\n{},20,\n{},1,", []),
+        ('note,wallet,amount\n"two\nlines",{},20', []),
+    ],
+)
+def test_shifted_and_swallowed_rows_are_named(tmp_path: Path, text: str, lines: list[int]) -> None:
+    found = read(tmp_path, text.format(ONE, TWO, f"0x{'ab' * 20}"))
+    assert [one.line for one in found.problems] == lines
+
+
 def test_what_is_left_out_is_noted(tmp_path: Path) -> None:
-    assert read(tmp_path, f"wallet,amount,balance\n{ONE},0,1.5\n{TWO},2,3.5").notes == [
+    assert read(tmp_path, f"wallet,amount,balance\n{ONE},0,1.5\n{TWO.lower()},2,3.5").notes == [
         "these columns are not used: balance",
         "rows with the amount 0, which get no deposit: 1",
+        "addresses without a checksum, so no typing error shows: 1",
     ]
 
 

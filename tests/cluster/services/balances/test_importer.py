@@ -2,16 +2,18 @@
 
 import asyncio
 from collections.abc import Callable
+from itertools import count
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.services.balances import importer
 from quorumbook.cluster.services.balances.importer import ImportStoppedError
 from quorumbook.cluster.services.balances.ledger import MARK
 from quorumbook.cluster.services.balances.plan import Plan
 from quorumbook.contracts.addresses import parse_address
+from quorumbook.contracts.json_rpc import NodeError
 from tests.cluster.services.balances.world import (
     FIRST,
     GUARDIAN,
@@ -26,8 +28,8 @@ from tests.cluster.services.balances.world import (
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
 
-def balances(count: int) -> dict[bytes, int]:
-    return {bytes([n + 16]) * 20: (n + 1) * USDC for n in range(count)}
+def balances(size: int) -> dict[bytes, int]:
+    return {bytes([n + 16]) * 20: (n + 1) * USDC for n in range(size)}
 
 
 def run(world: World, amounts: dict[bytes, int], *arguments: Any, **options: Any) -> Plan:
@@ -93,7 +95,7 @@ def test_unfinished_import_of_another_wallet_stops_until_it_is_ignored(world: Wo
     interrupt(world, amounts)
     (obstacle,) = run(world, amounts, SECOND).obstacles
     assert world.chain.accounts[FIRST].address in obstacle
-    run(world, amounts, SECOND, ignores_others=True)
+    run(world, amounts, SECOND, ignored=[parse_address(world.chain.accounts[FIRST].address)])
     run(world, amounts)
     assert world.credited(amounts) == amounts
 
@@ -143,9 +145,43 @@ def test_owner_who_leaves_meanwhile_holds_nobody_up(world: World) -> None:
     deposit(world, OWNER, leaver, USDC)
     during_the_round(world, lambda: world.call_vault(OWNER, "requestExit"))
     others[b"\xfe" * 20] = USDC
-    with pytest.raises(ImportStoppedError, match="refuses the remaining rows"):
-        run(world, others | {leaver: USDC})
+    (problem,) = run(world, others | {leaver: USDC}).problems
+    assert "the vault refuses a deposit" in problem.reason
     assert world.credited([*others, leaver]) == others | {leaver: USDC}
+
+
+def test_marks_of_a_stranger_are_reported_and_hold_nobody_up(world: World) -> None:
+    amounts = balances(7)
+    first, *_, last = amounts
+
+    def stranger() -> None:
+        deposit(world, OWNER, first, 5, MARK)
+        deposit(world, OWNER, last, 5, MARK)
+
+    during_the_round(world, stranger)
+    plan = run(world, amounts)
+    assert [one.line for one in plan.problems] == [8]
+    assert plan.notes[0].startswith("line 2 was paid more than once: 1.000000 USDC by")
+    assert world.credited(amounts) == amounts | {first: USDC + 5, last: 5}
+
+
+def test_short_failures_during_a_long_wait_for_finality_do_not_add_up(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    requests, clock, amounts = count(), SimpleNamespace(now=0), balances(2)
+    monkeypatch.setattr(importer, "time", SimpleNamespace(monotonic=lambda: clock.now))
+
+    def fault(_: list[Any]) -> None:
+        clock.now = number = next(requests)
+        world.execute(FIRST)
+        if number > 500:
+            world.finalize()
+        elif number and not number % 100:
+            raise NodeError("does not answer")
+
+    world.fault = fault
+    run(world, amounts)
+    assert world.credited(amounts) == amounts
 
 
 def test_paused_vault_stops_the_import_until_later(
@@ -154,8 +190,9 @@ def test_paused_vault_stops_the_import_until_later(
     monkeypatch.setattr(importer, "RETRY_SECONDS", 0)
     amounts = balances(5)
     during_the_round(world, lambda: world.call_vault(GUARDIAN, "pause", 3_600))
-    with pytest.raises(ChainError, match="the vault refuses deposits"):
+    with pytest.raises(ImportStoppedError, match="the vault refuses deposits"):
         run(world, amounts)
+    assert run(world, amounts).obstacles == ["the vault is paused or frozen, and takes no deposits"]
     world.call_vault(GUARDIAN, "unpause")
     run(world, amounts)
     assert world.credited(amounts) == amounts

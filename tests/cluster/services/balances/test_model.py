@@ -12,7 +12,6 @@ from typing import Any, Final
 
 import pytest
 
-from quorumbook.cluster.runtime.chain.vault_chain import ChainError
 from quorumbook.cluster.services.balances.importer import ImportStoppedError
 from quorumbook.cluster.services.rewards.vault_payer import MARK as REWARD
 from quorumbook.contracts.json_rpc import NodeError
@@ -97,7 +96,7 @@ class Walk:
 
     async def keep_running(self) -> None:
         while self.faults.total() < _REQUESTS:
-            with suppress(Killed, ChainError, ImportStoppedError):
+            with suppress(Killed, ImportStoppedError):
                 await self.world.run(self.file(), self.random.choice(self.wallets))
 
     async def take(self) -> None:

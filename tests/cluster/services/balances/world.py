@@ -182,7 +182,7 @@ class World:
         amounts: dict[bytes, int],
         account: int = FIRST,
         exchange: Exchange = ROOMY,
-        **options: bool,
+        **options: Any,
     ) -> Plan:
         """Do what the command does on the chain, with nothing kept from earlier runs."""
         wallet = PayingWallet(
@@ -194,6 +194,8 @@ class World:
             plan = await make_plan(run, exchange, allows_contracts=allows_contracts)
             if not plan.problems and not plan.obstacles:
                 await run.pay()
+                plan.problems.extend(run.problems())
+            plan.notes.extend(run.newest.repeated())
             return plan
         finally:
             await wallet.close()
