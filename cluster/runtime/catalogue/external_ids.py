@@ -43,7 +43,7 @@ def is_market_key(stored: int, external_id: str) -> bool:
 
 
 async def numbers_with_id(queries: Queries, kind: Kind, external_id: str) -> list[int]:
-    """Return what has an ID by the log. Operators can have used it once, and staff too."""
+    """Return what has an ID by the log. Operators come first, and then staff."""
     ask = queries.event_by_key if kind is Kind.EVENT else queries.market_by_key
     key = key_of(kind, external_id)
     return [one.number for of_staff in (False, True) if (one := await ask(key, of_staff=of_staff))]

@@ -67,12 +67,12 @@ def with_removed_rows(root: Path, file: MarketsFile) -> MarketsFile:
     """Add the rows that the maker goes on quoting, if this is the file that a cluster uses."""
     if not is_accepted(root, file) or not (root / _REMOVED).exists():
         return file
-    events = {name_key(one.name): one for one in file.events}
+    events = {one.identity: one for one in file.events}
     for old in msgspec.json.decode((root / _REMOVED).read_bytes(), type=list[EventPlan]):
-        event = events.get(name_key(old.name), replace(old, markets=()))
+        event = events.get(old.identity, replace(old, markets=()))
         names = {name_key(one.name) for one in event.markets}
         more = tuple(one for one in old.markets if name_key(one.name) not in names)
-        events[name_key(old.name)] = replace(event, markets=event.markets + more)
+        events[old.identity] = replace(event, markets=event.markets + more)
     return replace(file, events=tuple(events.values()))
 
 

@@ -130,7 +130,8 @@ class Row:
         try:
             return checked_id(text) if text else ""
         except ValueError as error:
-            self.customs.doubt(self.place, column, str(error))
+            if text.casefold() not in _NOTHING:
+                self.customs.doubt(self.place, column, str(error))
             return ""
 
     def zone(self) -> tzinfo | None:

@@ -134,6 +134,7 @@ def _content(tables: Tables, path: Path, record: bytes) -> MarketsFile:
         raise MarketsFileError(
             "; ".join(distinct[:_ERRORS_MAX]) + (f"; and {more} more rows" if more > 0 else "")
         )
+    _join_partly_identified(grouped)
     _require_distinct_ids(grouped)
     events = tuple(
         as_tournament(_with_ids(_event(rows), [row for row, _ in rows]), [row for row, _ in rows])
@@ -256,6 +257,16 @@ def _with_ids(event: EventPlan, rows: Sequence[Row]) -> EventPlan:
     return replace(event, markets=markets, external_id=own or shared)
 
 
+def _join_partly_identified(grouped: dict[tuple[str, str], list[tuple[Row, MarketPlan]]]) -> None:
+    """Refuse a title that has an event's ID in only some rows. In use, they stay one event."""
+    for title, event_id in list(grouped):
+        if event_id and (without := grouped.get((title, ""))):
+            rows, row = grouped.pop((title, event_id)), without[0][0]
+            reason = f"line {rows[0][0].place.line} gives this title an ID, so this row needs it"
+            row.customs.doubt(row.place, "event_external_id", reason)
+            grouped[title, ""] = sorted([*without, *rows], key=lambda one: one[0].place.line)
+
+
 def _require_distinct_ids(grouped: Mapping[tuple[str, str], list[tuple[Row, MarketPlan]]]) -> None:
     seen: dict[tuple[str, str], Row] = {}
 
@@ -265,11 +276,8 @@ def _require_distinct_ids(grouped: Mapping[tuple[str, str], list[tuple[Row, Mark
             reason = f"line {other.place.line} gives this ID to another {subject}"
             row.customs.doubt(row.place, column, reason)
 
-    for (title, event_id), rows in grouped.items():
+    for (_, event_id), rows in grouped.items():
         first = rows[0][0]
-        if event_id and (without := grouped.get((title, ""))):
-            reason = f"line {first.place.line} gives this title an ID, so this row needs one too"
-            raise without[0][0].place.error("event_external_id", reason)
         if event_id or len(rows) == 1:
             claim(first, "event", "event_external_id" if event_id else "external_id")
         for row, _ in rows:
@@ -289,8 +297,7 @@ def _event_name(rows: Sequence[Row]) -> str:
 def _require_distinct(events: Sequence[EventPlan]) -> None:
     seen: dict[tuple[str, str], EventPlan] = {}
     for event in events:
-        other = seen.setdefault((name_key(event.name), event.external_id), event)
-        if other is not event:
+        if (other := seen.setdefault(event.identity, event)) is not event:
             line = other.markets[0].place.line
             raise event.markets[0].place.error("event", f"line {line} gives it another title")
 

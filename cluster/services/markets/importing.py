@@ -26,7 +26,11 @@ from quorumbook.cluster.services.markets.corrected_titles import LeftTitles, uns
 from quorumbook.cluster.services.markets.edited_rows import ignored_edits, refuse_edited_curves
 from quorumbook.cluster.services.markets.edited_rules import refuse_edited_rules
 from quorumbook.cluster.services.markets.file import MarketsFile
-from quorumbook.cluster.services.markets.identified_rows import with_checked_ids
+from quorumbook.cluster.services.markets.identified_rows import (
+    as_older_event,
+    may_be_older,
+    with_checked_ids,
+)
 from quorumbook.cluster.services.markets.listing import Listing
 from quorumbook.cluster.services.markets.maker.log_terms import fund
 from quorumbook.cluster.services.markets.model import EventPlan, MarketPlan
@@ -91,7 +95,7 @@ async def plan_import(
     check_ids = partial(with_checked_ids, client, notes=notes)
     listings = await each(check_ids, listings, steps.SURVEYED_AT_ONCE)
     planned = Import(client.cluster_id, listings, notes)
-    if any(_is_sought_by_title(one) for one in listings):
+    if any(_is_sought_by_title(one) or may_be_older(one) for one in listings):
         if not is_staff(client):
             await _find_by_title(client, planned, catalogue)
         planned.notes += await _namesakes(client, listings)
@@ -245,6 +249,10 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
         if _is_sought_by_title(one) and found:
             surveyed = await steps.survey(client, one.plan, found)
             planned.listings[index] = await with_checked_ids(client, surveyed, planned.notes)
+            taken.add(found.number)
+        elif may_be_older(one) and found:
+            older = await as_older_event(client, one.plan, found, planned.notes, is_by_hand=True)
+            planned.listings[index] = older or one
             taken.add(found.number)
     left = {
         number: entries.get((Kind.EVENT.value, number), {}).get("title") or event.name

@@ -17,9 +17,13 @@ from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import rules_hash
 from quorumbook.client.pipelining import each, each_after_first, together
 from quorumbook.client.record_types.records import EventRecord, MarketRecord, StatusRecord
-from quorumbook.cluster.runtime.catalogue.external_ids import keep_external_id, key_of
+from quorumbook.cluster.runtime.catalogue.external_ids import (
+    external_id_in,
+    keep_external_id,
+    key_of,
+)
 from quorumbook.cluster.runtime.catalogue.notes import keep_label, kept_label
-from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, own_entry, write_entry
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.market_rules import give_grid, market_with_rules
 from quorumbook.cluster.runtime.venue.real_markets import MIN_LOTS, has_real_money
@@ -40,8 +44,6 @@ from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 SURVEYED_AT_ONCE: Final = 16
 """Events of a file, and markets of each. The two multiply, and a query whose confirmation stands
 behind thousands of others runs out of time."""
-FINGERPRINT: Final = "fingerprint"
-"""The label under which the catalogue keeps that of an event."""
 _MARGINS_SECONDS: Final = (1, 4, 16)
 """A time must be in the log's future when its command arrives, however long that takes."""
 
@@ -107,11 +109,14 @@ def require_same_event(plan: EventPlan, found: EventRecord) -> None:
 def require_same_market(plan: MarketPlan, event: EventRecord | None, found: MarketRecord) -> None:
     """Raise ExternalIdError if the market that has a plan's ID is another one."""
     is_there = event is not None and found.event == event.number
-    if plan.external_id and not (is_there and name_key(found.name) == name_key(plan.name)):
+    has_title = name_key(found.name) == name_key(plan.name)
+    if plan.external_id and not (is_there and has_title):
+        advice = ". If this row is that market, each row of its event needs the ID that the event "
+        advice += "was listed with, which a single row has shared, as its `event_external_id`"
         raise plan.place.conflict(
             "external_id",
             f"{plan.external_id} is the ID of market {found.number}, {found.name!r}, in event "
-            f"{found.event}. A new market needs a new ID",
+            f"{found.event}. A new market needs a new ID" + advice * has_title,
         )
 
 
@@ -253,6 +258,7 @@ def describe(
     assert event is not None
     records = {one.number: one for one in listing.markets.values()}
     subjects = Subjects(cluster_id, {event.number: event}, records)
+    _clear_inherited(transaction, listing, subjects)
     _keep_fingerprint(transaction, listing.plan, event, subjects)
     for begun in listing.plan.markets:
         # An earlier release may have written the texts, and ended before the log had their hash.
@@ -276,15 +282,39 @@ def describe(
             show_repair(transaction, key[1], subjects, market)
 
 
+def _clear_inherited(transaction: Transaction, listing: Listing, subjects: Subjects) -> None:
+    """Empty the entries of a namesake with another ID, whose numbers a restore has given away."""
+    assert listing.event is not None
+    entry = own_entry(transaction, Kind.EVENT, listing.event.number, subjects)
+    is_new = not listing.is_by_hand and listing.unfinished >= listing.markets.keys()
+    is_other = is_new and external_id_in(entry) != listing.plan.external_id
+    inherited = [(Kind.EVENT, listing.event.number, entry)] * is_other
+    for market in (one for one in listing.plan.markets if one.name in listing.unfinished):
+        number = listing.markets[market.name].number
+        entry = own_entry(transaction, Kind.MARKET, number, subjects)
+        if is_other or external_id_in(entry) != market.external_id:
+            inherited.append((Kind.MARKET, number, entry))
+    for kind, number, entry in inherited:
+        if entry:
+            empty = dict.fromkeys(entry, "")
+            write_entry(transaction, kind, number, empty, subjects, is_original=True)
+
+
+def fingerprint_label(plan: EventPlan) -> str:
+    """Return where the catalogue keeps an event's fingerprint. A lost namesake's is elsewhere."""
+    return f"fingerprint:{plan.external_id}"
+
+
 def _keep_fingerprint(
     transaction: Transaction, plan: EventPlan, event: EventRecord, subjects: Subjects
 ) -> None:
     """Of two different requests with one ID, only the first gets past this and opens markets."""
     if plan.fingerprint:
-        kept = kept_label(own_entry(transaction, Kind.EVENT, event.number, subjects), FINGERPRINT)
+        label = fingerprint_label(plan)
+        kept = kept_label(own_entry(transaction, Kind.EVENT, event.number, subjects), label)
         if kept not in {"", plan.fingerprint}:
             raise other_request(plan, event, "other content")
-        keep_label(transaction, Kind.EVENT, event.number, subjects, FINGERPRINT, plan.fingerprint)
+        keep_label(transaction, Kind.EVENT, event.number, subjects, label, plan.fingerprint)
 
 
 class _Exchange:

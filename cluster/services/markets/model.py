@@ -10,6 +10,7 @@ from blake3 import blake3
 from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX, Line, line_of
 from quorumbook.cluster.runtime.catalogue.price_ranges import PriceRange
 from quorumbook.cluster.runtime.output.failure import DeploymentError
+from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 HOUR_NS: Final = 3_600 * NANOSECONDS_PER_SECOND
@@ -220,6 +221,11 @@ class EventPlan:
     """If it has one, it is found by that, and its title may be that of other events too."""
     fingerprint: str = ""
     """A digest of the request of a program, which may repeat that request but not change it."""
+
+    @property
+    def identity(self) -> tuple[str, str]:
+        """What tells it from the other events of a file."""
+        return name_key(self.name), self.external_id
 
     @property
     def with_spares(self) -> tuple[MarketPlan, ...]:

@@ -9,12 +9,11 @@ import msgspec
 from msgspec import Meta
 
 from quorumbook.cluster.cli.desk.steps import Step
-from quorumbook.cluster.runtime.catalogue.external_ids import PATTERN
+from quorumbook.cluster.runtime.catalogue.external_ids import PATTERN, checked_id
 from quorumbook.cluster.runtime.venue.stages import Stage
 from quorumbook.cluster.services.markets.life.needs import NeedKind
 
-ExternalId = Annotated[str, Meta(pattern=f"^{PATTERN}$(?!\\n)")]
-"""In Python, `$` alone would let a line break pass."""
+ExternalId = Annotated[str, Meta(pattern=f"^{PATTERN}$")]
 
 
 class Columns(msgspec.Struct, kw_only=True, omit_defaults=True, forbid_unknown_fields=True):
@@ -44,6 +43,11 @@ class NewMarket(Columns):
     title: str
     external_id: ExternalId | None = None
 
+    def __post_init__(self) -> None:
+        """Refuse a line break at the end, which the pattern lets pass."""
+        if self.external_id is not None:
+            checked_id(self.external_id)
+
 
 class NewEvent(Columns):
     """An event to list. Without `markets`, it has one yes/no market with its ID and its title.
@@ -57,6 +61,10 @@ class NewEvent(Columns):
     markets: Annotated[list[NewMarket], Meta(min_length=1)] | None = None
     exclusive: bool = False
     spare: int | None = None
+
+    def __post_init__(self) -> None:
+        """Refuse a line break at the end, which the pattern lets pass."""
+        checked_id(self.external_id)
 
 
 def _without_event(step: Any) -> type[msgspec.Struct]:  # noqa: ANN401 - a member of a union

@@ -20,8 +20,8 @@ from quorumbook.cluster.services.markets.life.listings import preview_listing
 from quorumbook.cluster.services.markets.life.office import Office
 from quorumbook.cluster.services.markets.life.reviews import staff_window
 from quorumbook.cluster.services.markets.listing import (
-    FINGERPRINT,
     Listing,
+    fingerprint_label,
     market_key,
     other_request,
 )
@@ -100,7 +100,7 @@ async def _is_repeat(office: Office, listing: Listing) -> bool:
     if event is None:
         return False
     entries = await asyncio.to_thread(office.catalogue.entries, office.subjects([event], ()))
-    kept = kept_label(entries.get((Kind.EVENT.value, event.number), {}), FINGERPRINT)
+    kept = kept_label(entries.get((Kind.EVENT.value, event.number), {}), fingerprint_label(plan))
     if kept not in {"", plan.fingerprint}:
         raise other_request(plan, event, "other content")
     is_complete = len(listing.markets) > len(listing.unfinished)

@@ -9,11 +9,12 @@ from quorumbook.client.market_rules import rules_hash
 from quorumbook.cluster.cli.desk import steps
 from quorumbook.cluster.cli.desk.api.bodies import STEP_OF, Payout, StepReview
 from quorumbook.cluster.cli.desk.api.errors import ApiError
+from quorumbook.cluster.cli.desk.api.events import time_of
 from quorumbook.cluster.runtime.catalogue.external_ids import key_of
 from quorumbook.cluster.runtime.catalogue.tables import Kind
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.services.markets.life.actions import Action, Command, plain_text
-from quorumbook.cluster.services.markets.life.office import Office, RefusedError
+from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.questions import Question, read_question
 from quorumbook.cluster.services.markets.life.results import winners_in
 from quorumbook.cluster.services.markets.life.reviews import Review, review
@@ -94,7 +95,15 @@ async def _named(office: Office, question: Question, text: str) -> str:
 
 
 async def _is_done(office: Office, question: Question, step: steps.Step) -> bool:
-    """Return whether a result is paid or a note is added. Raises ApiError for another result."""
+    """Return whether a result is paid, a note added or a time moved. Raises ApiError."""
+    if isinstance(step, steps.Postpone):
+        alive = [market.number for market in question.alive]
+        all_times = await ask_each(office.queries.market_times, alive)
+        return bool((step.starts or step.closes) and alive) and len(alive) == sum(
+            step.starts in {None, time_of(one.starts_at_ns)}
+            and step.closes in {None, time_of(one.closes_at_ns)}
+            for one in all_times
+        )
     if isinstance(step, steps.Note):
         market = question.side_called(step.market).market if step.market else 0
         wanted = market, rules_hash(plain_text(step.text, "the note"))

@@ -1,6 +1,8 @@
 """What a program can do through the desk's API, and what it cannot."""
 
 import asyncio
+import sqlite3
+from contextlib import closing
 from typing import get_args
 
 import jsonschema
@@ -11,13 +13,13 @@ from quorumbook.cluster.cli.desk.api.running import check_health
 from quorumbook.cluster.cli.desk.steps import Step
 from quorumbook.cluster.services.markets.file import read_form
 from quorumbook.cluster.services.markets.life import changes, listings, results
-from quorumbook.cluster.services.markets.life.questions import read_match
+from quorumbook.cluster.services.markets.life.questions import read_match, read_question
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.signing import sign
 from quorumbook.cluster.services.markets.life.waiting import find_waiting
 from quorumbook.node.domain.terms import Scope
 from tests.cluster.cli.desk.program import CLOSES, Program, code_of, confirm, steal, with_program
-from tests.cluster.services.markets.life.world import HOUR, ONE
+from tests.cluster.services.markets.life.world import HOUR, ONE, Setup, opened
 
 pytestmark = pytest.mark.integration
 CUP = {
@@ -118,6 +120,25 @@ async def test_first_listing_stays_a_repeat_after_a_postponement(program):
 
 
 @with_program
+async def test_namesake_inherits_nothing_from_an_event_that_a_restore_has_lost(program):
+    async with opened(Setup("duel", of_staff=True, protected=True)) as lost:
+        _, old = await (await Program.started(lost)).list("week-1", rules="Old.", category="Old")
+        with (
+            closing(sqlite3.connect(lost.database)) as newer,
+            closing(sqlite3.connect(program.world.database)) as database,
+        ):
+            newer.backup(database)
+
+    status, event = await program.list("week-2", rules="New.")
+
+    question = await read_question(program.office, event["event"])
+    assert (status, event["event"], event["warnings"]) == (201, old["event"], [])
+    assert [(one["rules"], one["category"]) for one in question.entries.values()] == [
+        ("New.", "")
+    ] * 2
+
+
+@with_program
 async def test_thief_who_swaps_ids_in_the_catalogue_moves_no_result(program):
     world = program.world
     (_, first), (_, second) = await program.list("game-1"), await program.list("game-2")
@@ -183,6 +204,7 @@ async def test_other_steps_can_be_repeated_and_a_signature_withdrawn(program):
     for step, fields in (
         ("out", {"out": ["team-C"], "back": [], "evidence": "Out."}),
         ("note", {"text": "Penalties count."}),
+        ("postpone", {"closes": "2031-07-01T02:00:00+02:00"}),
         ("open", {"only_halted": True}),
     ):
         await confirm(world, (await program.step("cup", step, **fields))[1]["id"])

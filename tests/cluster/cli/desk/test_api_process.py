@@ -54,9 +54,9 @@ def fetch(url, body=None, token=""):
 
 
 @contextmanager
-def serving(member):
+def serving(member, *options):
     command = [*PROGRAM, "desk", "--api", "--port", "0", "--data", str(member.data), "--json"]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen([*command, *options], stdout=subprocess.PIPE, text=True) as process:
         try:
             started = json.loads(process.stdout.readline())
             token = Path(started["token_file"]).read_text().strip()
@@ -86,6 +86,12 @@ def test_service_lists_and_signs_across_a_restart_and_the_site_shows_its_id(site
 
     wait_until(lambda: shown("events", "game-1") == [(event["event"], "game-1")])
     assert shown("markets", "game-1") == [(event["markets"][0]["market"], "game-1")]
+    (file := service.data.parent / "own.csv").write_text(
+        "event,market,external_id,closes\nOwn,Own,shared,never\n"
+    )
+    (own,) = site[0]("market", "import", str(file))["markets"]
+    service("market", "import", str(file))
+    assert [number for number, _ in shown("markets", "shared")] == [own["market"]]
     assert shown("events", "game-2") == shown("markets", "game-2") == []
 
 
@@ -96,15 +102,18 @@ def test_key_of_an_operator_serves_no_api(site):
     assert not (site[0].data / "desk-api.token").exists()
 
 
+@pytest.mark.soak
 def test_each_example_that_waits_gives_the_id_of_its_vote(site):
     operators, waited = site[0], set()
     for example in (one for one in EXAMPLES if one.split()[1] in VOTING):
         words = shlex.split(example)[1:]
         done = run(operators, *words)
         if done.returncode == VOTE_COUNTED:
-            said = json.loads(done.stderr.splitlines()[-1])
-            assert said["ids"] == re.findall(r"(?:confirm|join) (\w{16})", said["error"]), example
-            assert said["id"] in [vote["id"] for vote in operators("votes", "list")["votes"]]
+            failure = json.loads(done.stderr.splitlines()[-1])
+            assert failure["ids"] == re.findall(r"(?:confirm|join) (\w{16})", failure["error"]), (
+                example
+            )
+            assert failure["id"] in [vote["id"] for vote in operators("votes", "list")["votes"]]
             waited.add(words[0])
 
     assert waited >= {"event", "market", "staff", "config"}

@@ -6,6 +6,11 @@ import pytest
 
 from quorumbook.cluster.runtime.catalogue.external_ids import confirmed_ids, external_id_in
 from quorumbook.cluster.runtime.catalogue.tables import entries_of
+from quorumbook.cluster.services.markets.accepted import (
+    keep_copy,
+    read_file_in_use,
+    with_removed_rows,
+)
 from quorumbook.cluster.services.markets.directory import Directory
 from quorumbook.cluster.services.markets.file import read_markets_file
 from quorumbook.cluster.services.markets.importing import plan_import, run_import
@@ -68,10 +73,12 @@ def test_file_in_use_stays_readable_whatever_such_a_column_had(read):
     text = "event,market,external_id,internal_id\nA,A,two words,1\nB,B,x,2\nC,C,x,3\n"
 
     assert len(read(text, is_in_use=True).events) == 3
+    assert len(read(HEAD + "A,A,,x,\nA,B,,,\n", is_in_use=True).events) == 1
+    assert ids_in(read(HEAD + "A,A,N/A,-,\n")) == [("", [""])]
 
 
 @pytest.mark.integration
-def test_weekly_game_is_listed_once_for_each_id_and_the_maker_tells_them_apart(read):
+def test_weekly_game_is_listed_once_for_each_id_and_the_maker_tells_them_apart(read, tmp_path):
     first = f"Derby,Derby,w1,w1,{JUNE}\n"
     second = f"Derby,Derby,w2,w2,{JULY}\n"
 
@@ -87,6 +94,9 @@ def test_weekly_game_is_listed_once_for_each_id_and_the_maker_tells_them_apart(r
             claimed = {key: external_id_in(entry) for key, entry in entries.items()}
             assert claimed == dict(zip(keys, ("w1", "w2"), strict=True))
             assert await confirmed_ids(queries, dict.fromkeys(keys, "w2")) == {keys[1]: "w2"}
+            keep_copy(tmp_path, tmp_path / "markets.csv", (HEAD + first + second).encode(), [])
+            kept = read_file_in_use(tmp_path, next(tmp_path.glob("*/markets.csv")))
+            assert len(with_removed_rows(tmp_path, kept).events) == 2
             directory = Directory(read(HEAD + second))
             await directory.refresh(queries)
             assert [*directory.listed] == markets[1:]
@@ -116,6 +126,41 @@ def test_ids_that_a_file_gets_later_list_nothing_twice(read):
             derby = await office.queries.event_by_key("derby")
             await sign(office, await plan_void(office, derby.number, "Rain."))
             world.pass_time(2 * HOUR)
-            assert (await imported(world, read(HEAD + rows.format("w2", JULY, ""))))[0] == 1
+            assert (await imported(world, read(HEAD + rows.format("w1", JUNE, ""))))[0] == 0
+            with pytest.raises(ExternalIdError, match="lacks this market"):
+                await imported(world, read(HEAD + "Pair,A,,p2,never\nPair,C,,p2,never\n"))
+
+    asyncio.run(run())
+
+
+@pytest.mark.integration
+def test_late_ids_keep_the_maker_in_an_event_that_has_one_or_was_made_by_hand(read):
+    async def run():
+        async with opened(Setup("cup")) as world:
+            client = await world.client("olga")
+            event = (await client.admin.create_event("By hand", exclusive=False)).result
+            await client.admin.create_market(event, "By hand")
+            await imported(world, read(HEAD + "Derby,Derby,,w1,never\n"))
+            later = read(HEAD + "Derby,Derby,m1,w1,never\nBy hand,By hand,h,,never\n")
+
+            new, notes = await imported(world, later)
+
+            assert (new, notes.count("cannot get one later")) == (0, 3)
+            directory = Directory(later)
+            await directory.refresh(client.queries)
+            assert len(directory.listed) == 2
+
+    asyncio.run(run())
+
+
+@pytest.mark.integration
+def test_second_row_under_a_single_one_is_told_the_id_of_its_event(read):
+    async def run():
+        async with opened(Setup("cup")) as world:
+            await imported(world, read(HEAD + "E,A,a,,never\n"))
+            with pytest.raises(ExternalIdError, match="as its `event_external_id`"):
+                await imported(world, read(HEAD + "E,A,a,,never\nE,B,b,,never\n"))
+            both = read(HEAD + "E,A,a,a,never\nE,B,b,a,never\n")
+            assert (await imported(world, both))[0] == 1
 
     asyncio.run(run())

@@ -216,7 +216,8 @@ async def list_cards(call: Call, query: CardsQuery) -> Page[Card]:
 
 async def _with_external_id(services: Services, kind: Kind, external_id: str) -> list[int]:
     """Ask the nodes, so that nobody who can write the catalogue decides what an ID finds."""
-    numbers = await numbers_with_id(services.exchange.client.queries, kind, external_id)
+    # Only the operators' one if there are two, or a key of staff could draw its bets elsewhere.
+    numbers = (await numbers_with_id(services.exchange.client.queries, kind, external_id))[:1]
     await services.load(kind, numbers)
     return numbers
 
@@ -391,7 +392,7 @@ async def _markets_to_list(
 
     if query.external_id:
         numbers = await _with_external_id(services, Kind.MARKET, query.external_id)
-        return held(sorted(numbers, reverse=True)), 0
+        return held(numbers), 0
     if query.ids:
         named = {int(one) for one in query.ids.split(",")}
         await known.load_markets(named)
