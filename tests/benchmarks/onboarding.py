@@ -15,14 +15,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Final
 
-from web3 import HTTPProvider, Web3
+from web3 import HTTPProvider
 
-from quorumbook.cluster.runtime.chain.relaying import usdc_interface
 from quorumbook.cluster.runtime.local.processes import stop_all
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.services.settlement.bound_vault import bound_vault
 from quorumbook.cluster.services.web.settings.backend_tokens import hash_of, new_token
 from quorumbook.contracts import anvil
+from quorumbook.node.wallet.keccak import keccak
 from tests.benchmarks.figures import setting
 from tests.cluster.services.web.conftest import Venue
 from tests.cluster.services.web.test_typescript_client import PROGRAMS, new_package
@@ -50,7 +50,7 @@ def _use_anvil_without_file(folder: Path) -> None:
 def _ask(url: str, method: str, arguments: list[Any]) -> list[Any]:
     provider, results = HTTPProvider(url, {"timeout": 300}), list[Any]()
     for some in batched(arguments, 100, strict=False):
-        answers: Any = provider.make_batch_request([(method, [one]) for one in some])  # type: ignore[misc]
+        answers: Any = provider.make_batch_request([(method, one) for one in some])  # type: ignore[misc]
         assert all("result" in one for one in answers), answers
         results += [one["result"] for one in answers]
     return results
@@ -58,15 +58,12 @@ def _ask(url: str, method: str, arguments: list[Any]) -> list[Any]:
 
 def _funded_wallets(url: str, usdc: str, count: int) -> list[Wallet]:
     wallets = [Wallet(secrets.token_bytes(32)) for _ in range(count)]
-    chain = Web3(HTTPProvider(url)).eth
-    payer = chain.accounts[-1]
-    first = chain.get_transaction_count(payer)
-    calls = (usdc_interface().call("mint", one.address, _USDC).hex() for one in wallets)
-    sent = [
-        {"from": payer, "to": usdc, "data": f"0x{data}", "gas": hex(100_000), "nonce": hex(nonce)}
-        for nonce, data in enumerate(calls, first)
-    ]
-    chain.wait_for_transaction_receipt(_ask(url, "eth_sendTransaction", sent)[-1], 300)
+    # The balances are the contract's first mapping. Thousands of transactions at once stall anvil.
+    places = (
+        keccak(bytes.fromhex(one.address[2:]).rjust(32, b"\0") + bytes(32)) for one in wallets
+    )
+    balance = f"0x{_USDC:064x}"
+    _ask(url, "anvil_setStorageAt", [[usdc, f"0x{one.hex()}", balance] for one in places])
     return wallets
 
 
@@ -89,7 +86,9 @@ def _measure(venue: Venue, package: Path, users: int) -> int:
     printed = subprocess.check_output(words, input=json.dumps(job), text=True)
     result = json.loads(printed)
     ends, part = [0.0, *result["seconds"]], users // 5
-    receipts = _ask(vault.url, "eth_getTransactionReceipt", result["transactions"])
+    receipts = _ask(
+        vault.url, "eth_getTransactionReceipt", [[one] for one in result["transactions"]]
+    )
     gas = sum(int(one["gasUsed"], 16) for one in receipts)
     rates = [part / (ends[at + part] - ends[at]) for at in range(0, 5 * part, part)]
     print_lines(

@@ -94,7 +94,9 @@ def incomplete(
     """Yield the settings that need another one, each with the reason."""
     try:
         msgspec.convert(access, AccessSettings).check(
-            has_proxies=True, has_backends=bool(web.get("backends"))
+            has_proxies=True,
+            has_backends=bool(web.get("backends")),
+            has_other_origins=bool(web.get("cors_origins")),
         )
     except ValueError as error:
         yield "access", str(error).removeprefix("access: ")

@@ -196,9 +196,11 @@ def usdc_interface() -> Interface:
     return Interface("MockUsdc")
 
 
-def read_state(usdc: bytes, vault: bytes, one: Authorization) -> Steps[ChainState]:
-    """Read the newest block. All answers are of that one, or a payment could seem expired."""
-    (answer,) = yield [("eth_getBlockByNumber", ["latest", False])]
+def read_state(
+    usdc: bytes, vault: bytes, one: Authorization, tag: str = "latest"
+) -> Steps[ChainState]:
+    """Read a block. All answers are of that one, or a payment could seem expired."""
+    (answer,) = yield [("eth_getBlockByNumber", [tag, False])]
     block, token, bank = result_of(answer), usdc_interface(), vault_interface()
     at = block["number"]
     answers = yield [

@@ -4,6 +4,7 @@ A payment adds a line to a journal, so that it costs the same however many came 
 counts themselves are written again whenever the journal has grown as large as they are.
 """
 
+import hashlib
 import os
 from contextlib import suppress
 from pathlib import Path
@@ -47,6 +48,11 @@ class _Payment(msgspec.Struct, array_like=True):
     day: int
 
 
+def _head_for(counts: bytes) -> bytes:
+    """Return the first line of the journal that continues these counts, and no others."""
+    return hashlib.sha256(counts).hexdigest().encode()
+
+
 class RelayCounts:
     """Counts a payment before it is sent, whatever becomes of it. One thread writes."""
 
@@ -60,8 +66,9 @@ class RelayCounts:
         self._saved = _Saved()
         try:
             with suppress(FileNotFoundError):
-                self._saved = msgspec.json.decode(file.read_bytes(), type=_Saved)
-                for line in self._journal.read_bytes().split(b"\n")[:-1]:
+                self._saved = msgspec.json.decode(content := file.read_bytes(), type=_Saved)
+                head, *lines = self._journal.read_bytes().split(b"\n")
+                for line in lines[:-1] if head == _head_for(content) else ():
                     self._count(msgspec.json.decode(line, type=_Payment))
         except msgspec.DecodeError as error:
             raise DeploymentError(
@@ -102,8 +109,8 @@ class RelayCounts:
             self._lines_left = lines_left - 1
             return
         saved.sent = {name: end for name, end in saved.sent.items() if end + _KEPT_SECONDS > now}
-        replace(self._file, msgspec.json.encode(saved))
-        replace(self._journal, b"")
+        replace(self._file, content := msgspec.json.encode(saved))
+        replace(self._journal, _head_for(content) + b"\n")
         self._lines_left = len(saved.wallets)
 
     def _count(self, payment: _Payment) -> None:

@@ -22,6 +22,7 @@ _PRIVATE_NETWORKS: Final = (
     *("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"),
     *("::1/128", "fc00::/7"),
 )
+_HEADERS_OF_BACKENDS: Final = ("x-user-ip", "x-user-country", "x-user-region")
 _FINALIZED_SECONDS: Final = 1_200
 _SECONDS_A_REQUEST: Final = 0.000_5
 Positive = Annotated[float, Meta(gt=0)]
@@ -99,7 +100,7 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     chain_calls: Positive = 3.0
     """Calls a second to the chain's providers. An address may cause ten times as many."""
     backend_factor: Annotated[int, Meta(ge=1, le=1_000_000)] = 100
-    """Each of `backends` has the quotas of so many addresses, for all its users together."""
+    """Each of `backends` may send the requests and logins of so many addresses."""
 
     @property
     def cores(self) -> float:
@@ -132,12 +133,19 @@ class AccessSettings(Struct, frozen=True, forbid_unknown_fields=True):
         """Return `blocked_countries` in capitals. Raises ValueError."""
         return frozenset(map(read_place, self.blocked_countries))
 
-    def check(self, *, has_proxies: bool, has_backends: bool) -> None:
+    def check(self, *, has_proxies: bool, has_backends: bool, has_other_origins: bool) -> None:
         """Raise ValueError for a setting that could have no effect."""
         if bool(self.terms) != bool(self.terms_version):
             raise ValueError("access: `terms` and `terms_version` need each other")
-        if self.blocked_places and not (self.country_header or has_backends):
-            raise ValueError("access: `blocked_countries` needs `country_header`, or `backends`")
+        # Otherwise the requests that pass no backend would all be allowed, or a page's all refused.
+        backends_suffice = (
+            has_backends and self.unknown_country == "block" and not has_other_origins
+        )
+        if self.blocked_places and not (self.country_header or backends_suffice):
+            raise ValueError("access: `blocked_countries` needs `country_header`")
+        for name in (self.country_header, self.region_header):
+            if has_backends and name.lower() in _HEADERS_OF_BACKENDS:
+                raise ValueError(f"access: {name} is a header of backends: give the proxy another")
         has_regions = any("-" in one for one in self.blocked_places)
         if has_regions and self.country_header and not self.region_header:
             raise ValueError("access: a region in `blocked_countries` needs `region_header`")
@@ -293,7 +301,11 @@ def settings_of(values: Mapping[str, Any], file: Path) -> WebSettings:
         chain["url"] = " ".join(map(str, chain["url"]))
     loaded = convert(given, WebSettings, str(file))
     try:
-        loaded.access.check(has_proxies=bool(loaded.proxies), has_backends=bool(loaded.backends))
+        loaded.access.check(
+            has_proxies=bool(loaded.proxies),
+            has_backends=bool(loaded.backends),
+            has_other_origins=bool(loaded.cors_origins),
+        )
         check_backends(loaded.backends)
         for one in (loaded.listen, *loaded.nodes, *loaded.status, *loaded.settlers):
             endpoint_of(one)

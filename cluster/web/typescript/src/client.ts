@@ -1,4 +1,4 @@
-import { type Credentials, credentialsOf, type ForwardedUser } from './credentials.js';
+import { type Credentials, credentialsOf, type ForwardedUser, isBackend } from './credentials.js';
 import { ApiError } from './errors.js';
 import { onboard, type Onboarded, type Onboarding } from './onboarding.js';
 import { orderedOf } from './ordered-commands.js';
@@ -105,7 +105,7 @@ export class Client {
     this.#line = new OrderedLine({ server: this.#url, credentials: this.#credentials, timeoutMs, retryMs });
   }
 
-  /** Ends the connection for orders, and each call that waits for it. A program also ends without this. */
+  /** Ends the connection for orders, and each call that waits for it. A backend's also ends after 5 idle seconds. */
   close(): void {
     this.#line.close();
   }
@@ -144,8 +144,7 @@ export class Client {
       const [url, name] = [new URL(path, this.#url), method === 'GET' ? undefined : randomName()];
       return this.#withRetries({ method, url, body: JSON.stringify(body), name, signal: terms.signal, login });
     };
-    const isBackend = 'X-Backend-Token' in this.#credentials.backendHeaders;
-    return onboard({ send, origin: pageOrigin ?? this.#url.origin, isBackend }, terms);
+    return onboard({ send, origin: pageOrigin ?? this.#url.origin, isBackend: isBackend(this.#credentials) }, terms);
   }
 
   #method<M extends Method>(method: M) {

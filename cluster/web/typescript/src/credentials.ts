@@ -16,6 +16,8 @@ export interface Credentials {
   backendHeaders: Record<string, string>;
 }
 
+export const isBackend = ({ backendHeaders }: Credentials): boolean => 'X-Backend-Token' in backendHeaders;
+
 /** Throws a TypeError for options that the exchange would refuse, or that would give a secret away. */
 export function credentialsOf(key?: ApiKey, backendToken?: string, user?: ForwardedUser): Credentials {
   if (key && !(key.id && key.secret)) throw new TypeError('key needs an id and a secret');

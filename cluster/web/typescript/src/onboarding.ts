@@ -9,7 +9,7 @@ import type { Answer, Input, Method, Path, Schemas } from './types.js';
 /** An account or a wallet client of viem fits as it is. The typed data is that of `eth_signTypedData_v4`. */
 export type Signer = ({ address: string } | { account: { address: string } | undefined }) & {
   signTypedData(typedData: any): Promise<string>;
-  /** Gets `{ message }`. Outside a backend, the login prefers it, because wallets then check the site. */
+  /** Gets `{ message }`. Only a backend can log in without it, because wallets check the site only in a text. */
   signMessage?(text: any): Promise<string>;
 };
 
@@ -25,6 +25,8 @@ export interface Onboarding {
   days?: number;
   /** Whether the approval lets the server ask for withdrawals to the wallet. Default: true. */
   mayWithdraw?: boolean;
+  /** Signs these limits even if the account has an approval that still lasts. That one is kept by default. */
+  replaceApproval?: boolean;
   /** The version of the exchange's terms that the user has read and accepted. */
   acceptTerms?: string;
   /** By default the key reads and trades, and ends with the approval. */
@@ -39,8 +41,8 @@ export interface Onboarded {
   account: number;
   key: ApiKey;
   approval: Schemas['Approval'];
-  /** `isNew` is false if an earlier call has paid this `depositId`. */
-  deposit: { isNew: boolean; transaction: string | null } | null;
+  /** `transaction` can be null, as when another call has paid this `depositId`. So keep no books by it. */
+  deposit: { transaction: string | null } | null;
 }
 
 /** What `Client` lends to it. */
@@ -54,11 +56,14 @@ export interface Connection {
 type Vault = Schemas['VaultView'];
 type Fields = Record<string, unknown>;
 
+const OPENING = 'a deposit of USDC opens an account, and with play money POST /v1/play/join does';
 const DAY_MS = 86_400_000;
 /** A signed deposit expires after ten minutes. */
 const RELAY_MS = 11 * 60_000;
 /** Beyond twice the time that the exchange names for a deposit. */
 const CREDIT_MS = 2 * 60_000;
+/** An approval that ends so soon would end before its key is used. */
+const LAST_MS = 60_000;
 const FIRST_PAUSE_MS = 250;
 const LONGEST_PAUSE_MS = 10_000;
 
@@ -67,7 +72,7 @@ export async function onboard(connection: Connection, terms: Onboarding): Promis
   const hadAccount = await wallet.logIn();
   try {
     if (!hadAccount && terms.deposit === undefined)
-      throw failure('rejected', 'account_missing', 'this wallet has no account yet: give a deposit, which opens it');
+      throw failure('rejected', 'account_missing', `this wallet has no account yet: ${OPENING}`);
     if (terms.acceptTerms !== undefined) await wallet.acceptTerms(terms.acceptTerms);
     const deposit = terms.deposit === undefined ? null : await wallet.deposit(terms.deposit, hadAccount);
     const approval = await wallet.approve();
@@ -93,6 +98,8 @@ class Wallet {
     const { signer, deposit, depositId, budget, days = 1 } = terms;
     const address = 'address' in signer ? signer.address : signer.account?.address;
     if (!address) throw new TypeError('signer needs an address or an account');
+    if (!connection.isBackend && !signer.signMessage)
+      throw new TypeError('without a backendToken, the signer also needs signMessage');
     // A mistake that only the server found would come after the deposit.
     for (const amount of [budget, deposit ?? '1'])
       if (typeof amount !== 'string' || !/^\d{1,12}(\.\d{1,6})?$/.test(amount))
@@ -111,7 +118,7 @@ class Wallet {
     const [first, address] = message.split('\n');
     const isForUs = first === `${new URL(origin).host} wants you to sign in with your Ethereum account:`;
     if (!isForUs || !isSameHex(address, this.address)) throw notAsAsked('login');
-    const signed = signer.signMessage && !isBackend ? 'text' : 'typed_data';
+    const signed = isBackend ? 'typed_data' : 'text';
     const signature = await (signed === 'text'
       ? signer.signMessage!({ message })
       : signer.signTypedData(typedLogin(message)));
@@ -132,58 +139,45 @@ class Wallet {
   /** Returns once the exchange has credited the deposit. */
   async deposit(amount: string, hadAccount: boolean): Promise<NonNullable<Onboarded['deposit']>> {
     const { vault } = await this.#ask('get', '/v1/status');
-    if (!vault) throw failure('rejected', 'vault_missing', 'this exchange has no vault, so it takes no deposits');
+    if (!vault) throw failure('rejected', 'vault_missing', `this exchange has no vault: ${OPENING}`);
     if (this.#terms.vault && !isSameHex(vault.address, this.#terms.vault)) throw notAsAsked('vault');
-    const relay = await this.#pay(vault, amount);
+    const { entry, transaction } = await this.#pay(vault, amount);
     const isCredited = async (): Promise<boolean> =>
       (hadAccount || (await this.#ask('get', '/v1/session')).account !== null) &&
-      (!relay || (await this.#ask('get', '/v1/wallet')).booked_entry >= relay.entry!);
+      (await this.#ask('get', '/v1/wallet')).booked_entry >= entry!;
     await this.#until(isCredited, 2_000 * vault.deposit_seconds + CREDIT_MS);
-    return { isNew: Boolean(relay), transaction: relay?.transaction ?? null };
+    return { transaction };
   }
 
-  /** Returns the approval of slot 0. One with these terms and most of its time left needs no new signature. */
+  /** Returns the approval of slot 0. One that still lasts is kept, because the user may have lowered its limits. */
   async approve(): Promise<Schemas['Approval']> {
-    const { signer, budget, days = 90, mayWithdraw = true } = this.#terms;
+    const { signer, budget, days = 90, mayWithdraw = true, replaceApproval } = this.#terms;
     const [{ data }, { time }] = await Promise.all([this.#ask('get', '/v1/approvals'), this.#ask('get', '/v1/time')]);
+    const known = data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > time + LAST_MS);
+    if (known && !replaceApproval) return known;
     // The server's time could make an approval last longer than was asked for, and a wrong clock only shorter.
-    const lifetime = Math.round(days * DAY_MS);
-    const asked = { budget, may_withdraw: mayWithdraw, expires_at: Math.min(time, Date.now()) + lifetime };
-    const known = data.find(
-      (one) =>
-        one.slot === 0 &&
-        one.state === 'active' &&
-        Number(one.budget) === Number(budget) &&
-        one.period_seconds * 1_000 === DAY_MS &&
-        one.may_withdraw === mayWithdraw &&
-        one.expires_at > asked.expires_at - lifetime / 2 &&
-        one.expires_at < asked.expires_at + 60_000,
-    );
-    if (known) return known;
+    const expires_at = Math.min(time, Date.now()) + Math.round(days * DAY_MS);
+    const asked = { budget, may_withdraw: mayWithdraw, expires_at };
     const { approval, typed_data: typed } = await this.#ask('post', '/v1/approvals/prepare', asked);
     const isOurs = !this.#terms.vault || isSameHex((typed.domain as Fields).verifyingContract, this.#terms.vault);
     if (!isOurs || !isApprovalAsAsked(typed, asked)) throw notAsAsked('approval');
     return this.#ask('post', '/v1/approvals', { approval, signature: await signer.signTypedData(typed) });
   }
 
-  async newKey({ expires_at }: Schemas['Approval']): Promise<ApiKey> {
-    const terms: Schemas['KeyRequest'] = { scopes: ['read', 'trade'], expires_at, ...this.#terms.key };
+  async newKey(approval: Schemas['Approval']): Promise<ApiKey> {
+    const { scopes = ['read', 'trade'], expires_at = approval.expires_at, ...others } = this.#terms.key ?? {};
+    const terms: Schemas['KeyRequest'] = { ...others, scopes, expires_at };
     const { key, secret } = await this.#ask('post', '/v1/api-keys', terms);
     return { id: key.id, secret };
   }
 
-  /** Returns the deposit once it is in a block; nothing if an earlier call has paid it. */
-  async #pay(vault: Vault, amount: string): Promise<Schemas['Relay'] | undefined> {
+  /** Returns once the deposit is in a block, whichever call has paid it. */
+  async #pay(vault: Vault, amount: string): Promise<Pick<Schemas['Relay'], 'entry' | 'transaction'>> {
     // USDC takes a nonce once, so no number of signatures can pay it twice.
     const nonce = `0x${sha256(`Quorumbook deposit ${vault.address.toLowerCase()} ${this.#terms.depositId ?? 'first'}`)}`;
-    let prepared: Schemas['PreparedRelay'];
-    try {
-      prepared = await this.#ask('post', '/v1/relays/prepare', { amount, nonce });
-    } catch (error) {
-      if (error instanceof ApiError && error.code === 'authorization_used') return undefined;
-      throw error;
-    }
-    const { authorization, typed_data: typed } = prepared;
+    const prepared = await this.#ask('post', '/v1/relays/prepare', { amount, nonce });
+    const { authorization, typed_data: typed, paid_entry: entry } = prepared;
+    if (entry !== undefined) return { entry, transaction: null };
     const isAsAsked =
       isPaymentAsAsked(typed, { amount, to: vault.address, isDeposit: true }) &&
       isSameHex((typed.message as Fields).nonce, nonce) &&

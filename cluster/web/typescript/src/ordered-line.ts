@@ -9,7 +9,7 @@
 //
 // A cancel waits for none of this. It ends the unsent orders that it covers, and passes the others.
 import { CommandSocket, MESSAGE_BYTES_MAX, NoSocketError } from './command-socket.js';
-import type { Credentials } from './credentials.js';
+import { type Credentials, isBackend } from './credentials.js';
 import { ApiError, closedError, errorOf } from './errors.js';
 import { Call, type Json, type Kind, type Scope } from './ordered-call.js';
 import { byteLength, keepProgram, soon, type Timer } from './platform.js';
@@ -25,6 +25,8 @@ const PAUSE_MS = 500;
 /** A server that takes longer is stuck, even if its heartbeats come. Taker delays do not count. */
 const ANSWER_MS = 20_000;
 const CHECK_MS = 2_000;
+/** A backend has a client for each user, and their idle connections would fill the web process. */
+const BACKEND_IDLE_MS = 5_000;
 /** These refusals concern one market or order, and can last for an hour. They hold nothing up. */
 const STEP_ASIDE = ['market_not_open', 'paused_post_only', 'order_waiting'];
 /** So many cancelled scopes are remembered, and so many keys whose call may have run. */
@@ -67,6 +69,7 @@ export class OrderedLine {
   #lifetime = LIFETIME_MS;
   #resumeAt = 0;
   #connectAt = 0;
+  #lastLeftAt = 0;
   #socket?: CommandSocket;
   #checks?: Timer;
   #timer?: { at: number; handle: Timer };
@@ -103,6 +106,7 @@ export class OrderedLine {
     call.hasLeft = true;
     call.reject(reason);
     this.#cancels.delete(call);
+    this.#lastLeftAt = now();
     if (--this.#callers === 0) this.#keepAlive();
     if (this.#waiting.length) this.#plan();
   }
@@ -429,6 +433,8 @@ export class OrderedLine {
   #check(socket: CommandSocket): void {
     const [oldest] = this.#inFlight.values();
     if (oldest && now() - oldest.writtenAt > ANSWER_MS) socket.abort();
+    const isIdle = !this.#callers && !this.#inFlight.size && !this.#delayed.size;
+    if (isIdle && isBackend(this.#settings.credentials) && now() - this.#lastLeftAt > BACKEND_IDLE_MS) socket.abort();
     socket.checkSilence();
   }
 }

@@ -3996,8 +3996,8 @@ export interface components {
      * RelayPreparation
      * @description A deposit, or with `to` a transfer from the wallet to that address.
      *
-     *     USDC takes each `nonce` of a wallet once. So a payment that always gets the same one is safe to
-     *     prepare and sign again: once it is paid, it is rejected with `authorization_used`.
+     *     USDC takes each `nonce` of a wallet once. So a deposit that always gets the same one is safe to
+     *     prepare and sign again. It counts as done once any deposit with that nonce is paid.
      */
     RelayPreparation: {
       /**
@@ -4012,10 +4012,14 @@ export interface components {
     /**
      * PreparedRelay
      * @description What the wallet signs with `eth_signTypedData_v4`; send `authorization` back as it is.
+     *
+     *     With `paid_entry`, the nonce is used, so sign nothing. That deposit is in the cash once the
+     *     wallet's `booked_entry` has reached this number.
      */
     PreparedRelay: {
       authorization: string;
       typed_data: Record<string, unknown>;
+      paid_entry?: number;
     };
     /**
      * SignedRelay
@@ -4080,7 +4084,7 @@ export interface components {
      * @description The text, and what the wallet made of it.
      *
      *     With play money, `link` is what follows the `#` of a link that works once. Pages of other
-     *     origins set `cookie` to false. They and backends may sign the `typed_data` instead of the text.
+     *     origins set `cookie` to false. Only backends may sign the `typed_data` instead of the text.
      */
     LoginRequest: {
       message: string;

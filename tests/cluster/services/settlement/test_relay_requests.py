@@ -73,6 +73,17 @@ def test_counts_survive_a_crash_and_are_not_written_whole_for_each_payment(tmp_p
     assert RelayCounts(file, limits).obstacle(b"new", "home", now) is not None
 
 
+def test_journal_of_older_counts_is_not_counted_again(tmp_path: Path) -> None:
+    file, journal, limits = tmp_path / "counts", tmp_path / "counts.journal", Limits(1, 1, 9)
+    counts = RelayCounts(file, limits)
+    for name in (b"alice", b"bob"):
+        counts.add(name, name, "home", 600, 0)
+    yesterday = journal.read_bytes()
+    counts.add(b"carol", b"carol", "home", DAY_SECONDS + 600, DAY_SECONDS)
+    journal.write_bytes(yesterday)  # As after a crash between the two files.
+    assert RelayCounts(file, limits).obstacle(b"bob", "home", DAY_SECONDS) is None
+
+
 def test_damaged_counts_stop_the_start(tmp_path: Path) -> None:
     (tmp_path / "counts").write_text("{")
     with pytest.raises(DeploymentError, match="is damaged"):

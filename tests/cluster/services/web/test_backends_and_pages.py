@@ -178,12 +178,11 @@ def test_allowed_origin_never_gets_or_uses_a_cookie(owner: Browser, url: str) ->
     assert client("POST", "/v1/login", signed).json["field"] == "message"
 
 
-def test_token_is_a_login_and_only_backends_and_allowed_pages_sign_typed_data(
-    venue: Venue, url: str
-) -> None:
-    assert log_in(url, {}, signed="typed_data").json["field"] == "signed"
-    for headers in ({"Origin": APP}, user()):
-        answer = log_in(url, headers, venue.wallet(), signed="typed_data")
+def test_token_is_a_login_and_only_backends_sign_typed_data(venue: Venue, url: str) -> None:
+    for headers in ({}, {"Origin": APP}):  # A phishing site's server can name any origin.
+        assert log_in(url, headers, signed="typed_data").json["field"] == "signed"
+    for headers, terms in (({"Origin": APP}, {}), (user(), {"signed": "typed_data"})):
+        answer = log_in(url, headers, venue.wallet(), **terms)
         assert "set-cookie" not in answer.headers
         login = {"X-Login-Token": answer.json["token"], "X-CSRF-Token": answer.json["csrf_token"]}
         assert Browser(url)("POST", "/v1/api-keys", {}, **login, **headers).status == 200
@@ -230,6 +229,25 @@ def test_each_user_has_the_quota_of_an_address_and_their_backend_a_larger_one(ur
     assert logins(1, user("203.0.113.2")) == [200]
     metrics = Browser(url)("GET", "/metrics").content.decode()
     assert f'backend_requests_total{{backend="kiosk"}} {2 * (3 * ROWS + 2)}' in metrics
+
+
+@pytest.mark.parametrize(
+    ("web", "access", "mistake"),
+    [
+        ("", 'unknown_country = "allow"', "needs `country_header`"),
+        (f'cors_origins = ["{APP}"]', "", "needs `country_header`"),
+        ("", 'country_header = "X-User-Country"', "is a header of backends"),
+    ],
+)
+def test_country_block_that_would_misjudge_users_is_refused(
+    web: str, access: str, mistake: str
+) -> None:
+    text = (
+        f'kind = "play"\n[web]\nbackends.shop = "{hash_of(SHOP.encode())}"\n{web}\n'
+        f'[access]\nblocked_countries = ["US"]\n{access}'
+    )
+    with pytest.raises(DeploymentError, match=mistake):
+        parse_exchange(text, "exchange.toml", is_local=True)
 
 
 def test_backend_goes_from_the_command_to_the_settings_and_out_again(tmp_path: Path) -> None:

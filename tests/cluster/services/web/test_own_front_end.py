@@ -38,7 +38,8 @@ pytestmark = [
 TOKEN: Final = new_token().decode()
 TRADING: Final = """async ([url, address, market]) => {
   const { Client } = await import('/quorumbook.js');
-  const signer = { address, signTypedData: window.signTypedData };
+  const signMessage = ({ message }) => window.signText(message);
+  const signer = { address, signMessage, signTypedData: window.signTypedData };
   const terms = { signer, deposit: '25', budget: '100', acceptTerms: '1' };
   const { key } = await new Client({ url }).onboard(terms);
   const rightTime = Date.now;
@@ -90,12 +91,13 @@ def venue(tmp_path_factory: pytest.TempPathFactory, port: int) -> Iterator[Venue
         started = Venue(data, "--claimer", "--kind=real")
         (data / "exchange.toml").copy(data.with_name("first.toml"))
         data.with_name("terms.txt").write_text("You are of age.")
+        data.with_name("blocked.csv").write_text("192.0.2.0/24\n")
         apply(
             started,
             f'[web]\ncors_origins = ["http://127.0.0.1:{port}"]\n'
             f'backends.shop = "{hash_of(TOKEN.encode())}"\n'
             '[access]\nterms = "terms.txt"\nterms_version = "1"\n'
-            'blocked_countries = ["US"]\nunknown_country = "allow"\n',
+            'block_list = "blocked.csv"\n',
         )
         yield started
     finally:
@@ -117,7 +119,7 @@ def test_backend_onboards_wallets_of_viem_and_no_failure_deposits_twice(
     keys = ["0x" + one.secret.hex() for one in wallets]
     program = compile_program(package, project, text, "--skipLibCheck")
     run(project, "node", program, venue.url, TOKEN, *keys)
-    assert [Chain(venue).holds(one.address) / USDC for one in wallets] == [64.5, 75, 75]
+    assert [Chain(venue).holds(one.address) / USDC for one in wallets] == [59.5, 75, 75]
 
 
 def test_page_of_an_allowed_origin_onboards_and_trades_with_a_wrong_clock_and_no_cookie(
@@ -127,6 +129,7 @@ def test_page_of_an_allowed_origin_onboards_and_trades_with_a_wrong_clock_and_no
     with chromium.new_context() as context:
         page = context.new_page()
         page.expose_function("signTypedData", wallet.sign_typed_data)
+        page.expose_function("signText", wallet.sign)
         page.goto(f"http://127.0.0.1:{port}/")
         result = page.evaluate(TRADING, [venue.url, wallet.address, venue.market])
         assert result == [1, 1, True, "key_invalid", "key_invalid"]

@@ -1,5 +1,8 @@
 // A backend onboards wallets of viem, each of which holds 100 USDC. Arguments: URL TOKEN KEY KEY KEY.
 import assert from 'node:assert/strict';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError, Client, type Onboarded, type Signer } from 'quorumbook';
 import { createWalletClient, http } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
@@ -19,8 +22,8 @@ const onlyTypedData: Signer = {
 };
 
 // Blocks and terms judge the user.
-const abroad = new Client({ url, backendToken, user: { ...user, country: 'US' } });
-await assert.rejects(abroad.onboard({ signer: first, ...terms }), { code: 'country_blocked' });
+const abroad = new Client({ url, backendToken, user: { ip: '192.0.2.9' } });
+await assert.rejects(abroad.onboard({ signer: first, ...terms }), { code: 'network_blocked' });
 await assert.rejects(backend.onboard({ signer: second, deposit: '25', budget: '5' }), { code: 'terms_not_accepted' });
 await assert.rejects(backend.onboard({ signer: first, budget: '5' }), { code: 'account_missing' });
 const impostor = new Client({ url, backendToken: `backend_${'0'.repeat(64)}`, user });
@@ -51,11 +54,39 @@ for (const change of [{ budgetUsdc: '501' }, { rights: 'withdraw' }, { periodSec
 // The attempts above have paid. A repeat signs only what is missing, and another name tops up.
 signed = [];
 const done = await backend.onboard({ signer: onlyTypedData, ...terms });
-assert.deepEqual([signed, done.deposit?.isNew, await cashOf(done)], [['Login', 'Approval'], false, 25]);
+assert.deepEqual([signed, done.deposit, await cashOf(done)], [['Login', 'Approval'], { transaction: null }, 25]);
 signed = [];
 const more = await backend.onboard({ signer: onlyTypedData, ...terms, deposit: '10.5', depositId: 'second' });
-assert.deepEqual([signed, more.deposit?.isNew, await cashOf(more)], [['Login', 'ReceiveWithAuthorization'], true, 35.5]);
+assert.deepEqual([signed, await cashOf(more)], [['Login', 'ReceiveWithAuthorization'], 35.5]);
 assert.equal(more.account, done.account);
+
+// Limits that the user has lowered stay, unless the call says otherwise.
+const trader = new Client({ url, backendToken, user, key: done.key });
+await trader.patch('/v1/budget', { body: { budget: '20' } });
+const budgetAfter = async (replaceApproval: boolean) =>
+  Number((await backend.onboard({ signer: first, budget: '500', replaceApproval })).approval.budget);
+assert.deepEqual([await budgetAfter(false), await budgetAfter(true)], [20, 500]);
+
+// A backend's idle connection ends by itself, and the next command opens another.
+const sockets: Socket[] = [];
+const noteSocket = (message: any) => void sockets.push(message.socket);
+subscribe('net.client.socket', noteSocket);
+await trader.delete('/v1/orders');
+unsubscribe('net.client.socket', noteSocket);
+assert.equal(sockets.length, 1);
+while (!sockets[0].destroyed) await sleep(200);
+assert.equal((await trader.delete('/v1/orders')).is_ordered, true);
+
+// The repeat of a top-up that was paid also returns only once that is credited.
+const paid = new AbortController();
+globalThis.fetch = async (address, options) => {
+  if (String(address).endsWith('/v1/wallet')) paid.abort('paid');
+  return realFetch(address, options);
+};
+const topUp = { signer: first, ...terms, deposit: '5', depositId: 'third' };
+await assert.rejects(backend.onboard({ ...topUp, signal: paid.signal }));
+globalThis.fetch = realFetch;
+assert.equal(await cashOf(await backend.onboard(topUp)), 40.5);
 
 // The answer of each write is lost once, and the call ends there.
 const lost = new Set<string>();

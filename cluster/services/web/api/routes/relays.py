@@ -4,11 +4,12 @@ import asyncio
 import ipaddress
 import secrets
 import time
+from contextlib import suppress
 from typing import Annotated, Any, Final, Literal
 
 import msgspec
 import structlog
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from quorumbook.client.record_types.vault_records import VaultRecord
 from quorumbook.cluster.runtime.chain.lookups.batch_transactions import HASH
@@ -69,8 +70,8 @@ class WalletView(msgspec.Struct, frozen=True):
 class RelayPreparation(msgspec.Struct, forbid_unknown_fields=True):
     """A deposit, or with `to` a transfer from the wallet to that address.
 
-    USDC takes each `nonce` of a wallet once. So a payment that always gets the same one is safe to
-    prepare and sign again: once it is paid, it is rejected with `authorization_used`.
+    USDC takes each `nonce` of a wallet once. So a deposit that always gets the same one is safe to
+    prepare and sign again. It counts as done once any deposit with that nonce is paid.
     """
 
     amount: Amount
@@ -79,10 +80,15 @@ class RelayPreparation(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class PreparedRelay(msgspec.Struct, frozen=True):
-    """What the wallet signs with `eth_signTypedData_v4`; send `authorization` back as it is."""
+    """What the wallet signs with `eth_signTypedData_v4`; send `authorization` back as it is.
+
+    With `paid_entry`, the nonce is used, so sign nothing. That deposit is in the cash once the
+    wallet's `booked_entry` has reached this number.
+    """
 
     authorization: str
     typed_data: dict[str, Any]
+    paid_entry: int | UnsetType = UNSET
 
 
 class SignedRelay(msgspec.Struct, forbid_unknown_fields=True):
@@ -132,6 +138,8 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
     """
     if body.to is None:
         await require_admission(call, "deposit")
+    elif body.nonce:
+        raise invalid("nonce", "only a deposit takes a nonce")
     vault, owner, chain = await require_vault(call), await owner_of(call), _chain(call)
     amount = read_units("amount", body.amount, MONEY_PLACES)
     if not amount:
@@ -150,14 +158,21 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
     nonce = bytes.fromhex(body.nonce[2:]) if body.nonce else secrets.token_bytes(32)
     one = Authorization(body.to is None, owner, to, amount, ends, nonce)
     state = await chain.run(read_state(terms.token.address, vault.address, one))
-    if state.is_used:
-        raise Problem(409, "authorization_used", "the wallet has paid with this nonce already")
     if terms.time > max(state.time, time.time()) + _CLOCKS_DIFFER_SECONDS:
         _log.warning("relayer_not_believed", reason="it names a time in the future")
         raise _unavailable(REFUSED)
+    prepared = msgspec.json.encode(one).decode(), one.typed_data(terms.token)
+    if state.is_used:
+        # Nobody should wait for the newest entries of others if this one has long been final.
+        with suppress(ChainError):
+            final = await chain.run(
+                read_state(terms.token.address, vault.address, one, "finalized")
+            )
+            state = final if final.is_used else state
+        return PreparedRelay(*prepared, state.entries)
     if obstacle := state.obstacle(one, terms):
         raise Problem(422, *obstacle)
-    return PreparedRelay(msgspec.json.encode(one).decode(), one.typed_data(terms.token))
+    return PreparedRelay(*prepared)
 
 
 @operations.post("/v1/relays", Access.READ, Weight.READ)

@@ -96,7 +96,7 @@ class LoginRequest(msgspec.Struct, forbid_unknown_fields=True):
     """The text, and what the wallet made of it.
 
     With play money, `link` is what follows the `#` of a link that works once. Pages of other
-    origins set `cookie` to false. They and backends may sign the `typed_data` instead of the text.
+    origins set `cookie` to false. Only backends may sign the `typed_data` instead of the text.
     """
 
     message: Annotated[str, Meta(max_length=MESSAGE_CHARACTERS_MAX)]
@@ -236,9 +236,9 @@ def _check_login(call: Call, body: LoginRequest) -> None:
     if not any(f"\nURI: {one}\n" in body.message for one in origins):
         raise invalid("message", "this is not a message of POST /v1/login/challenge of this server")
     # A wallet warns if a text names another site than the one that asks. Typed data gets no such
-    # warning, so it opens nothing on an exchange that has not asked for it.
-    if body.signed != "text" and not (is_foreign or call.services.backends.name_of(call.headers)):
-        raise invalid("signed", "only backends and pages of `cors_origins` log in with typed data")
+    # warning, and a phishing site's server can send any Origin.
+    if body.signed != "text" and not call.services.backends.name_of(call.headers):
+        raise invalid("signed", "only backends log in with typed data")
 
 
 async def _log_member_in(call: Call, wallet: bytes, nonce: str, link: str) -> tuple[str, Caller]:
