@@ -45,11 +45,11 @@ _LINES_SHOWN: Final = 20
     "--allow-contracts", is_flag=True, help="Also pay contracts, if they can trade and withdraw."
 )
 @click.option(
-    "--ignore-import-of",
+    "--only-imports-of",
     metavar="ADDRESS",
     multiple=True,
-    help="Go on although this other wallet has an unfinished import. If that one goes on too, rows "
-    "can be paid twice.",
+    help="Stop only for unfinished imports of this wallet; repeat it for each of yours. If one "
+    "that you leave out goes on, rows can be paid twice.",
 )
 @click.option(
     "--max-gas-price",
@@ -66,7 +66,7 @@ def import_balances(
     key: Path | None,
     dry_run: bool,
     allow_contracts: bool,
-    ignore_import_of: tuple[str, ...],
+    only_imports_of: tuple[str, ...],
     max_gas_price: int | None,
     yes: bool,
     rpc: str | None,
@@ -87,12 +87,12 @@ def import_balances(
     from quorumbook.cluster.services.settlement.signers.signers import SignerError
 
     del yes  # `is_asking` reads it.
-    ignored = [*map(address, ignore_import_of)]
+    payers = [*map(address, only_imports_of)]
     with failures_explained(ChainError, SignerError), Progress() as show, asyncio.Runner() as loop:
         balances = read_balances(file)
         wallet = _open_wallet(Access(data, key, rpc), max_gas_price)
         try:
-            importer = Importer(wallet, balances.rows, show, ignored=ignored)
+            importer = Importer(wallet, balances.rows, show, payers=payers)
             plan = loop.run(make_plan(importer, _exchange(data), allows_contracts=allow_contracts))
             plan.notes[:0] = balances.notes
             plan.problems.extend(balances.problems)
@@ -176,8 +176,8 @@ def _unsent(plan: Plan, importer: Importer, cursor: int) -> Result:
     """Return the result of a dry run, or of an import that cannot begin."""
     record = _record(plan, importer, cursor, plan.problems, plan.obstacles)
     is_refused = bool(plan.problems or plan.obstacles)
-    end = "correct this, and repeat the command" if is_refused else "all rows can be taken"
-    lines = [*importer.newest.repeated(), *_problem_lines(plan.problems), *plan.obstacles]
+    end = "correct this, and repeat the command" if is_refused else "the import can go ahead"
+    lines = [*importer.extra_payments(), *_problem_lines(plan.problems), *plan.obstacles]
     return Result(record, *lines, f"nothing was sent: {end}", failed=is_refused)
 
 
@@ -208,7 +208,7 @@ def _import(plan: Plan, importer: Importer, data: Path, loop: asyncio.Runner) ->
         lines.append(f"deposited, and not credited yet: {_sum(waiting)}, {_places(waiting)}")
     if unpaid := importer.newest.unpaid():
         lines.append(f"not deposited yet: {_sum(unpaid)}, {_places(unpaid)}")
-    lines += [*importer.newest.repeated(), *_problem_lines(problems)]
+    lines += [*importer.extra_payments(), *_problem_lines(problems)]
     if reasons:
         lines += [f"the import has stopped: {'; '.join(reasons)}", "Repeat the command to go on."]
     return Result(record, *lines, failed=bool(reasons or problems))
@@ -268,5 +268,5 @@ def _record(
         ],
         "problems": [one._asdict() for one in sorted(problems)],
         "stopped": reasons,
-        "notes": [*plan.notes, *ledger.repeated()],
+        "notes": [*plan.notes, *importer.extra_payments()],
     }

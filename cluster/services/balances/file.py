@@ -27,7 +27,8 @@ _AMOUNTS: Final = (
 _CURRENCY: Final = re.compile(r"^(?:\$|USDC?)\s?|\s?(?:\$|USDC?)$", re.IGNORECASE)
 _TWO_READINGS: Final = re.compile(r"([1-9]\d{0,2})([.,])(\d{3})", re.ASCII)
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?", re.ASCII)
-_GROUP: Final = re.compile(r"\d{3}(?:\.\d+)?", re.ASCII)
+_END_OF_AMOUNT: Final = re.compile(r"\d{1,2}|\d{3}(?:\.\d+)?", re.ASCII)
+_THOUSANDS: Final = re.compile(r"\d([.,])\d{3}[.,]\d", re.ASCII)
 _ADDRESS: Final = re.compile(r"\b(?:0[xX])?([0-9a-fA-F]{40})\b")
 _KEYLESS: Final = 1 << 32
 """Nobody has the key of a lower address, such as 0 or 0xdead."""
@@ -78,7 +79,7 @@ def read_balances(file: Path) -> Balances:
     found.problems.extend(_shifted(table, lines, places[1]))
     cells = [(line, fields[places[0]], fields[places[1]]) for line, fields in lines]
     found.problems.extend(_unread(text, cells, {one.line for one in misfits}))
-    _add_rows(found, cells)
+    _add_rows(found, cells, _decimal_mark([one[2] for one in cells], table.thousands))
     found.problems.sort()
     return found
 
@@ -105,27 +106,41 @@ def _shifted(
     table: DelimitedText, lines: Sequence[tuple[int, list[str]]], place: int
 ) -> Iterator[Problem]:
     """Find rows in which a separator without quotes, as in 1,000, has moved the later cells."""
-    is_unnamed, split = not any(table.heading[1][place + 1 : place + 2]), {}
-    has_numbers = False
-    for line, row in lines if table.thousands == "," else ():
-        amount, after = (*row[place : place + 2], "")[:2]
-        if not _NUMBER.fullmatch(after):
-            continue
-        is_whole, is_odd = (
-            _CURRENCY.sub("", amount).isdecimal(),
-            is_unnamed or line in table.too_wide,
-        )
-        if is_whole and (is_odd or _GROUP.fullmatch(after)):
-            split[line] = is_odd, f"'{amount},{after}' may be one amount; if not, write {amount}.0"
-        else:
-            has_numbers = True
-    for line, _ in lines:
-        if line in split and (split[line][0] or not has_numbers):
-            yield Problem(line, split[line][1])
+    split = _split_amounts(table, lines, place) if table.thousands == "," else {}
+    for line, row in lines:
+        if line in split:
+            yield Problem(
+                line,
+                f"'{row[place]},{split[line]}' may be one amount; if not, write {row[place]}.0",
+            )
         elif line in table.too_wide and len(table.too_wide) < len(lines):
             yield Problem(
                 line, "it has more cells than the headings; a separator in one needs quotes"
             )
+
+
+def _split_amounts(
+    table: DelimitedText, lines: Sequence[tuple[int, list[str]]], place: int
+) -> dict[int, str]:
+    """Return, by line, the cells that may be the end of the whole amount before them."""
+    is_unnamed = not any(table.heading[1][place + 1 : place + 2])
+    sure, unsure, others = {}, {}, []
+    for line, row in lines:
+        amount, after = (_CURRENCY.sub("", one) for one in (*row[place : place + 2], "")[:2])
+        is_odd = is_unnamed or line in table.too_wide
+        if amount.isdecimal() and is_odd and _NUMBER.fullmatch(after):
+            sure[line] = after
+        elif amount.isdecimal() and _END_OF_AMOUNT.fullmatch(after):
+            unsure[line] = after
+        elif after:
+            others.append(after)
+    # A column of nothing but numbers explains those of its own kind: with a point, or without.
+    kinds = {"." in one for one in others} if all(map(_NUMBER.fullmatch, others)) else set()
+    return sure | {
+        line: after
+        for line, after in unsure.items()
+        if not kinds or ("." in after and True not in kinds)
+    }
 
 
 def _unread(text: str, cells: Sequence[tuple[int, str, str]], named: set[int]) -> Iterator[Problem]:
@@ -136,8 +151,14 @@ def _unread(text: str, cells: Sequence[tuple[int, str, str]], named: set[int]) -
             yield Problem(line, "it has an address, but stands above the headings or inside quotes")
 
 
-def _add_rows(found: Balances, cells: Sequence[tuple[int, str, str]]) -> None:
-    marks = [one for one in ".," if is_decimal_mark(one, (amount for _, _, amount in cells))]
+def _decimal_mark(amounts: Sequence[str], thousands: str) -> str:
+    """Return the mark that separates decimals, if nothing in the file says otherwise; else ""."""
+    marks = [one for one in ".," if is_decimal_mark(one, amounts)]
+    grouping = {thousands, *(mark for one in amounts for mark in _THOUSANDS.findall(one))}
+    return marks[0] if len(marks) == 1 and marks[0] not in grouping else ""
+
+
+def _add_rows(found: Balances, cells: Sequence[tuple[int, str, str]], decimal_mark: str) -> None:
     first_lines: dict[bytes, int] = {}
     empty = unchecked = 0
     for line, wallet, written in cells:
@@ -149,7 +170,7 @@ def _add_rows(found: Balances, cells: Sequence[tuple[int, str, str]]) -> None:
         if owner and first_lines.setdefault(owner, line) != line:
             reasons.append(f"{wallet} is also in line {first_lines[owner]}; give it one row")
         try:
-            amount = _amount(written, marks[0] if len(marks) == 1 else "")
+            amount = _amount(written, decimal_mark)
         except ValueError as error:
             reasons.append(str(error))
         found.problems.extend(Problem(line, one) for one in reasons)

@@ -9,6 +9,7 @@ from typing import Final
 from quorumbook.cluster.runtime.chain.paying_wallet import Holdings, PayingWallet, Payment
 from quorumbook.cluster.runtime.chain.sender import IN_FLIGHT_MAX
 from quorumbook.cluster.runtime.chain.vault_chain import ChainError
+from quorumbook.cluster.runtime.output.console import usdc
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.progress import bar
 from quorumbook.cluster.services.balances.file import Problem, Row
@@ -44,17 +45,17 @@ class Importer:
         rows: Mapping[bytes, Row],
         show: Callable[[str], None],
         *,
-        ignored: Collection[bytes] = (),
+        payers: Collection[bytes] = (),
     ) -> None:
-        """Do not stop for the unfinished rounds of the `ignored` wallets."""
+        """With `payers`, do not stop for the unfinished rounds of any other wallets."""
         self.wallet: Final = wallet
         self.show: Final = show
-        self._ignored: Final = {wallet.address, *ignored}
-        self.final: Final = Ledger(rows, wallet)
+        self.final: Final = Ledger(rows, wallet, payers)
         self.newest = self.final
         """As of the last `look`."""
         self.refused: Final[dict[bytes, Problem]] = {}
         """The rows that the vault has refused during this run."""
+        self._strays: list[str] = []
         self.pause: Final = _DEVELOPMENT_PAUSE_SECONDS if wallet.is_development else _PAUSE_SECONDS
         self._rounds_left = rounds_for(len(rows)) + _SPARE_ROUNDS
         self._abandoned: Round | None = None
@@ -81,9 +82,9 @@ class Importer:
         return [
             f"{checksummed(payer)} has an unfinished import, which may pay the same rows. Finish "
             "it with that wallet. If it is a stranger's, or its key is gone and no run has used it "
-            f"for an hour, add --ignore-import-of {checksummed(payer)}"
+            f"for an hour, name your wallets in use with --only-imports-of"
             for payer, one in ledger.rounds.items()
-            if payer not in self._ignored and one.announcement.number < before
+            if payer != self.wallet.address and one.announcement.number < before
         ]
 
     async def retried[Result](self, work: Callable[[], Awaitable[Result]]) -> Result:
@@ -105,6 +106,29 @@ class Importer:
         self._abandoned, self._advanced_at = self.round_of_other_rows(), time.monotonic()
         while not await self.retried(self._step):
             pass
+        if self._abandoned:
+            await self._find_strays(self._abandoned)
+
+    async def _find_strays(self, old: Round) -> None:
+        """Note what the round of an earlier file has paid to wallets that this file lacks."""
+        cursor, has_more = min(old.after, old.announcement.number), True
+        while has_more:
+            deposits, cursor, _, has_more = await self.retried(
+                partial(self.wallet.page, cursor, (), self._is_stray, is_final=False)
+            )
+            self._strays += [
+                f"the earlier file has paid {usdc(one.amount)} USDC to "
+                f"{checksummed(one.owner)}, which is not in this one"
+                for one in deposits
+                if one.mark == MARK and one.payer == self.wallet.address and one.nonce in old.nonces
+            ]
+
+    def _is_stray(self, owner: bytes, _amount: int) -> bool:
+        return owner not in self.final.rows
+
+    def extra_payments(self) -> list[str]:
+        """Return a sentence for each known payment that the file does not ask for."""
+        return [*self.newest.repeated(), *self._strays]
 
     async def _step(self) -> bool:
         """Do what comes next; return whether all is done."""

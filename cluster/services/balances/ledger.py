@@ -14,7 +14,7 @@ A row is paid once because of three rules:
 """
 
 import struct
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import copy
 from hashlib import sha256
 from itertools import islice
@@ -31,7 +31,8 @@ _ROUND: Final = struct.Struct(f">{len(_ROUND_MARK)}sQH32s")
 _BY_HAND: Final = "Remove the row, and pay what is missing with `quorumbook account deposit`"
 _MOVED: Final = (
     "has cash from an earlier vault. Imports into that vault cannot be seen here, also for rows "
-    "that are not named: use a file with only the users who were never imported"
+    "that are not named: use a file with only the users who were never imported. If this "
+    f"user is one of those: {_BY_HAND}"
 )
 
 
@@ -59,8 +60,11 @@ class Round(NamedTuple):
 class Ledger:
     """The deposits that concern the rows of one file, up to an entry of the inbox."""
 
-    def __init__(self, rows: Mapping[bytes, Row], wallet: PayingWallet) -> None:
-        """Begin before the first entry."""
+    def __init__(
+        self, rows: Mapping[bytes, Row], wallet: PayingWallet, payers: Collection[bytes] = ()
+    ) -> None:
+        """Begin before the first entry. With `payers`, no other wallets' rounds count."""
+        self._payers: Final = {wallet.address, *payers} if payers else None
         self.rows: Final = dict(sorted(rows.items()))
         self._wallet: Final = wallet
         self.cursor = 0
@@ -105,6 +109,8 @@ class Ledger:
 
     def _add_round(self, found: Round) -> None:
         one = found.announcement
+        if self._payers and one.payer not in self._payers:
+            return
         # Every run must see the same rounds, whichever other deposits its file makes it read.
         if one.amount == self._wallet.least_amount and one.nonce >= self._ends.get(one.payer, 0):
             self.rounds[one.payer], self._ends[one.payer] = found, found.nonces.stop

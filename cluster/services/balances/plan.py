@@ -56,8 +56,12 @@ async def make_plan(importer: Importer, exchange: Exchange, *, allows_contracts:
     wallet, ledger = importer.wallet, await importer.look()
     rows, own = ledger.unpaid(), ledger.rounds.get(wallet.address)
     problems = ledger.problems()
-    problems += [Problem(row.line, why) for row in rows for why in _faults(row, wallet, exchange)]
     problems += await _leavers(importer, [one for one in rows if one.owner in ledger.accounts])
+    left_out = []
+    if own and not importer.round_of_other_rows():
+        # They have come up during this round. Removing their rows would end it.
+        left_out, problems = [f"line {one.line} is left out: {one.reason}" for one in problems], []
+    problems += [Problem(row.line, why) for row in rows for why in _faults(row, wallet, exchange)]
     if not allows_contracts:
         problems += await _contracts(importer, rows)
     each, price = await importer.retried(partial(wallet.gas_of, Payment(wallet.address, 1, MARK)))
@@ -66,7 +70,7 @@ async def make_plan(importer: Importer, exchange: Exchange, *, allows_contracts:
     unused = left if importer.round_of_other_rows() else 0
     rounds = rounds_for(max(0, len(rows) - left + unused))
     gas = (len(rows) + rounds) * each + unused * _EMPTY_GAS
-    plan = Plan(rows, rounds * wallet.least_amount, gas, price, held, problems, [], [])
+    plan = Plan(rows, rounds * wallet.least_amount, gas, price, held, problems, [], left_out)
     if rows:
         before = own.announcement.number if own else float("inf")
         plan.obstacles.extend(importer.other_imports(ledger, before))

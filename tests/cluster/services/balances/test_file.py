@@ -80,13 +80,21 @@ def test_three_digits_are_decimals_only_if_other_rows_show_it(tmp_path: Path, am
         ("wallet,amount,\n{},12,50\n{},7,99", [2, 3]),
         ("wallet,name,id,amount,note\n{},shop,17,5,\n{},shop, north,18,6,", [3]),
         ('wallet,amount,name\n{},5,"big\n{},600,shop\n{},7,12 inch"', [3, 4]),
+        ("wallet,amount,note\n{},20.50\n{},12,50\n{},3.25,vip", [3]),
+        ("wallet,amount,note\n{},20.50,17\n{},1,250.50\n{},3.25,vip", [3]),
+        ("wallet,amount,note\n{},12,50\n{},1,250.50", [2, 3]),
+        ("wallet,amount,id\n{},20.50,17\n{},1,250.50\n{},3,19", [3]),
+        ("wallet,amount,note\n{},20\n{},1,250.50 USDC", [3]),
+        ("wallet;amount\n{};1.250\n{};0.5", [2]),
+        ("wallet\tamount\n{}\t1.250\n{}\t0.5\n{}\t1.000.000", [2]),
+        ('wallet,amount\n{},"1,250"\n{},"2,50"', [2]),
         ("{},5\nwallet,amount\n{},6", [1]),
         ("wallet,amount,referrer\n{},20,170\n{},1,4711\n{},3.5,", []),
         ("wallet,amount\n{},20,\n{},1,", []),
         ('note,wallet,amount\n"two\nlines",{},20', []),
     ],
 )
-def test_shifted_and_swallowed_rows_are_named(tmp_path: Path, text: str, lines: list[int]) -> None:
+def test_rows_that_could_be_misread_are_named(tmp_path: Path, text: str, lines: list[int]) -> None:
     found = read(tmp_path, text.format(ONE, TWO, f"0x{'ab' * 20}"))
     assert [one.line for one in found.problems] == lines
 

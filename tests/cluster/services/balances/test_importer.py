@@ -74,10 +74,22 @@ def test_repeat_sends_nothing_also_from_another_wallet(world: World) -> None:
 def test_changed_file_first_ends_the_round_of_the_old_one(world: World) -> None:
     old = balances(5)
     interrupt(world, old)
-    *kept, dropped = old
+    paid, *kept, unpaid = old
     new = {b"\x01" * 20: USDC} | {one: old[one] for one in kept}
-    assert "has other rows" in run(world, new).notes[0]
-    assert world.credited([*new, dropped]) == new | {dropped: 0}
+    before, after = run(world, new).notes
+    assert "has other rows" in before
+    assert f"has paid 1.000000 USDC to 0x{paid.hex()}, which is not in this one" in after
+    assert world.credited([*new, paid, unpaid]) == new | {paid: USDC, unpaid: 0}
+
+
+def test_row_that_goes_wrong_during_a_round_does_not_keep_it_from_resuming(world: World) -> None:
+    amounts = balances(5)
+    interrupt(world, amounts)
+    deposit(world, OWNER, last := max(amounts), 5, MARK)
+    plan = run(world, amounts)
+    assert plan.notes[0].startswith("line 6 is left out")
+    assert [one.line for one in plan.problems] == [6]
+    assert world.credited(amounts) == amounts | {last: 5}
 
 
 def test_corrected_amount_of_a_paid_row_is_named_and_not_paid(world: World) -> None:
@@ -95,7 +107,7 @@ def test_unfinished_import_of_another_wallet_stops_until_it_is_ignored(world: Wo
     interrupt(world, amounts)
     (obstacle,) = run(world, amounts, SECOND).obstacles
     assert world.chain.accounts[FIRST].address in obstacle
-    run(world, amounts, SECOND, ignored=[parse_address(world.chain.accounts[FIRST].address)])
+    run(world, amounts, SECOND, payers=[parse_address(world.chain.accounts[SECOND].address)])
     run(world, amounts)
     assert world.credited(amounts) == amounts
 

@@ -195,7 +195,7 @@ class World:
             if not plan.problems and not plan.obstacles:
                 await run.pay()
                 plan.problems.extend(run.problems())
-            plan.notes.extend(run.newest.repeated())
+            plan.notes.extend(run.extra_payments())
             return plan
         finally:
             await wallet.close()
