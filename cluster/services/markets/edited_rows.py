@@ -33,8 +33,7 @@ async def ignored_edits(
 
     Only the earlier file, `before`, shows an edit of a picture, or of a time like "in 30d".
     """
-    events = before.events if before else ()
-    earlier = {market_key(event, one): one for event in events for one in event.markets}
+    earlier = _by_market_key(before.events if before else ())
 
     async def notes_on(one: Listing, plan: MarketPlan) -> AsyncIterator[str]:
         found, old = one.markets.get(plan.name), earlier.get(market_key(one.plan, plan))
@@ -70,12 +69,14 @@ def refuse_edited_curves(listings: Sequence[Listing], before: MarketsFile | None
 
     The maker itself refuses new terms too, also where the earlier file is not known.
     """
-    earlier = {event_key(event): event for event in (before.events if before else ())}
+    events = before.events if before else ()
+    earlier = {event_key(replace(event, external_id="")): event for event in events}
+    earlier |= {event_key(event): event for event in events}
     for listing in listings:
         event, old_event = listing.plan, earlier.get(event_key(listing.plan))
         if old_event is None or not _has_liquidity(old_event.markets):
             continue
-        old_terms = {market_key(event, plan): plan.terms for plan in old_event.markets}
+        old_terms = {key: plan.terms for key, plan in _by_market_key([old_event]).items()}
         trading = {
             name: found for name, found in listing.markets.items() if found.state not in OVER
         }
@@ -96,6 +97,17 @@ def refuse_edited_curves(listings: Sequence[Listing], before: MarketsFile | None
                     + " for all outcomes"
                     * event.exclusive,
                 )
+
+
+def _by_market_key(events: Sequence[EventPlan]) -> dict[str, MarketPlan]:
+    """Return rows by each key that they may be listed with: an ID may have come too late."""
+    rows = [(event, plan) for event in events for plan in event.markets]
+    found = {
+        market_key(owner, replace(plan, external_id="")): plan
+        for event, plan in rows
+        for owner in (replace(event, external_id=""), event)
+    }
+    return found | {market_key(event, plan): plan for event, plan in rows}
 
 
 def _has_liquidity(plans: Sequence[MarketPlan]) -> bool:

@@ -12,6 +12,7 @@ from typing import Final
 from quorumbook.client import Client, ClientError
 from quorumbook.client.pipelining import each, each_after_first
 from quorumbook.client.record_types.records import EventRecord, StatusRecord
+from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in
 from quorumbook.cluster.runtime.catalogue.questions import is_question
 from quorumbook.cluster.runtime.catalogue.tables import Entry, Key, Kind, Subjects
 from quorumbook.cluster.runtime.output.console import usdc
@@ -29,6 +30,7 @@ from quorumbook.cluster.services.markets.file import MarketsFile
 from quorumbook.cluster.services.markets.identified_rows import (
     as_older_event,
     may_be_older,
+    namesakes_with_other_ids,
     with_checked_ids,
 )
 from quorumbook.cluster.services.markets.listing import Listing
@@ -99,6 +101,8 @@ async def plan_import(
         if not is_staff(client):
             await _find_by_title(client, planned, catalogue)
         planned.notes += await _namesakes(client, listings)
+        earlier = before.events if before else ()
+        planned.notes += await namesakes_with_other_ids(client, listings, catalogue, earlier)
     entries = await _match_titles(client, planned, catalogue)
     refuse_edited_curves(listings, before)
     planned.unserved = list(unserved_rows(listings))
@@ -239,6 +243,7 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
         events.pop(number, None)
     entries = await asyncio.to_thread(catalogue.entries, Subjects(planned.cluster_id, events, {}))
     taken = {one.event.number for one in planned.listings if one.event}
+    with_id = {number for (_, number), entry in entries.items() if external_id_in(entry)}
     named: dict[str, EventRecord] = {}
     for number, event in events.items():
         if number not in taken:
@@ -250,18 +255,18 @@ async def _find_by_title(client: Client, planned: Import, catalogue: CatalogueAc
             surveyed = await steps.survey(client, one.plan, found)
             planned.listings[index] = await with_checked_ids(client, surveyed, planned.notes)
             taken.add(found.number)
-        elif may_be_older(one) and found:
+        elif may_be_older(one) and found and found.number not in with_id:
             older = await as_older_event(client, one.plan, found, planned.notes, is_by_hand=True)
             planned.listings[index] = older or one
             taken.add(found.number)
     left = {
         number: entries.get((Kind.EVENT.value, number), {}).get("title") or event.name
         for number, event in events.items()
-        if number not in taken and event.settled < event.markets
+        if number not in taken and number not in with_id and event.settled < event.markets
     }
     titles = LeftTitles(left)
     for one in planned.listings:
-        if _is_sought_by_title(one):
+        if one.event is None and not one.plan.fingerprint:
             titles.refuse_typo(one.plan.markets[0].place, "event", one.plan.title)
 
 
@@ -283,10 +288,14 @@ async def _match_titles(
             for found in others.get(one.event.number if one.event else 0, ())
             if found.number not in taken
         }
-        for market in one.missing:
-            # The catalogue has no say in what an external ID means.
-            is_by_title = market.title and not market.external_id and not one.plan.fingerprint
-            if is_by_title and (found := titled.get(name_key(market.title))):
+        for market in () if one.plan.fingerprint else one.missing:
+            if market.title and (found := titled.get(name_key(market.title))):
+                if market.external_id:  # The catalogue has no say in what an ID means.
+                    raise market.place.conflict(
+                        "external_id",
+                        f'market {found.number} has this title; write "{found.name}" in a column '
+                        "market_was",
+                    )
                 one.markets[market.name] = found
                 taken.add(found.number)
         left = {
@@ -297,7 +306,7 @@ async def _match_titles(
         }
         titles, missing = LeftTitles(left), one.missing
         for market in missing:
-            if not market.external_id:
+            if not one.plan.fingerprint:
                 titles.refuse_typo(market.place, "market", market.title)
         planned.notes += [
             f'market {number}, "{title}", is not in the file; `market_was` marks a corrected title'

@@ -1,6 +1,6 @@
 """Gives a step its first signature, and never its second. A request may be repeated."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, Final, Literal, NamedTuple
 
 import msgspec
@@ -20,6 +20,7 @@ from quorumbook.cluster.services.markets.life.results import winners_in
 from quorumbook.cluster.services.markets.life.reviews import Review, review
 from quorumbook.cluster.services.markets.life.signing import keep_evidence, sign
 from quorumbook.cluster.services.markets.life.situations import read_situation
+from quorumbook.node.domain import commands
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _LISTS_OF_MARKETS: Final = ("winners", "out", "back", "markets")
@@ -47,6 +48,9 @@ async def take_step(
     question = await read_question(office, event)
     step = await _step_of(office, question, body)
     if await _is_done(office, question, step):
+        if isinstance(step, steps.Postpone):
+            waits = {Command.voted(vote) for vote in await office.votes() if vote.key == own}
+            _require_no_other_time(question, waits)
         return Taken("done")
     action = await step.plan(office)
     if not action.commands:
@@ -163,6 +167,18 @@ async def _require_no_other_result(office: Office, event: int, action: Action) -
             f"{situation.names(others)} has a result that is different, has other evidence, or is "
             "disputed. To correct it, send this with `replace=true`",
         )
+
+
+def _require_no_other_time(question: Question, signed: Iterable[Command]) -> None:
+    """Refuse while people can still confirm other times that this key has signed."""
+    for command in signed:
+        if any(
+            one.kind == commands.EVENT_TIMES and one.is_about(question) for one in command.parts
+        ):
+            raise RefusedError(
+                "the event has these times, but a postponement of this API still waits: withdraw "
+                f"its signature {Action((command,)).id}"
+            )
 
 
 async def _require_first(office: Office, action: Action, own: int) -> None:

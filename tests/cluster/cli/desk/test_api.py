@@ -111,6 +111,7 @@ async def test_same_id_with_other_content_is_a_conflict(program, loses_catalogue
 async def test_first_listing_stays_a_repeat_after_a_postponement(program):
     await program.list("game")
     _, moved = await program.step("game", "postpone", closes="2031-07-01T00:00:00Z")
+    assert code_of(await program.step("game", "postpone", closes=CLOSES)) == (409, "refused")
     await confirm(program.world, moved["id"])
 
     status, event = await program.list("game")

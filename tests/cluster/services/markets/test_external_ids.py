@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from quorumbook.cluster.runtime.catalogue.external_ids import confirmed_ids, external_id_in
-from quorumbook.cluster.runtime.catalogue.tables import entries_of
+from quorumbook.cluster.runtime.catalogue.tables import Kind, entries_of, write_entry
 from quorumbook.cluster.services.markets.accepted import (
     keep_copy,
     read_file_in_use,
@@ -17,6 +17,7 @@ from quorumbook.cluster.services.markets.importing import plan_import, run_impor
 from quorumbook.cluster.services.markets.life.results import plan_void
 from quorumbook.cluster.services.markets.life.signing import sign
 from quorumbook.cluster.services.markets.model import ExternalIdError, MarketsFileError
+from quorumbook.node.domain.terms import Intent
 from tests.cluster.services.markets.life.world import HOUR, Setup, opened
 
 HEAD = "event,market,external_id,event_external_id,closes\n"
@@ -36,10 +37,10 @@ def ids_in(file):
     return [(one.external_id, [row.external_id for row in one.markets]) for one in file.events]
 
 
-async def imported(world, file):
+async def imported(world, file, before=None, person="olga"):
     """Return how many markets were new, and the notes."""
-    client = await world.client("olga")
-    planned = await plan_import(client, file, world.catalogue)
+    client = await world.client(person)
+    planned = await plan_import(client, file, world.catalogue, before)
     count = len(planned.new)
     await run_import(client, planned, world.catalogue, str)
     return count, " ".join(planned.notes)
@@ -86,7 +87,8 @@ def test_weekly_game_is_listed_once_for_each_id_and_the_maker_tells_them_apart(r
         async with opened(Setup("cup")) as world:
             queries = (await world.client("olga")).queries
             for rows, new in ((first, 1), (first + second, 1), (first + second, 0), (second, 0)):
-                assert await imported(world, read(HEAD + rows)) == (new, "")
+                count, notes = await imported(world, read(HEAD + rows))
+                assert (count, "one more" in notes) == (new, bool(new) and rows != first)
             markets = [one.number for one in await queries.markets() if one.name == "Derby"]
             keys = [("market", number) for number in markets]
             with world.catalogue.writing() as transaction:
@@ -154,7 +156,7 @@ def test_late_ids_keep_the_maker_in_an_event_that_has_one_or_was_made_by_hand(re
 
 
 @pytest.mark.integration
-def test_second_row_under_a_single_one_is_told_the_id_of_its_event(read):
+def test_second_row_under_a_single_one_is_refused_with_advice_on_the_id_of_its_event(read):
     async def run():
         async with opened(Setup("cup")) as world:
             await imported(world, read(HEAD + "E,A,a,,never\n"))
@@ -162,5 +164,54 @@ def test_second_row_under_a_single_one_is_told_the_id_of_its_event(read):
                 await imported(world, read(HEAD + "E,A,a,,never\nE,B,b,,never\n"))
             both = read(HEAD + "E,A,a,a,never\nE,B,b,a,never\n")
             assert (await imported(world, both))[0] == 1
+
+    asyncio.run(run())
+
+
+@pytest.mark.integration
+def test_id_that_is_changed_or_lost_does_not_list_its_question_again(read):
+    async def run():
+        async with opened(Setup("cup")) as world:
+            first = read(f"{HEAD}Q,Q,007,,{JUNE}\n")
+            await imported(world, first, person="sam")
+            for other in ("7", ""):
+                with pytest.raises(ExternalIdError, match="listed with the ID 007"):
+                    await imported(world, read(f"{HEAD}Q,Q,{other},,{JUNE}\n"), person="sam")
+            await imported(world, first)
+            office = await world.office("olga")
+            await sign(
+                office, await plan_void(office, (await office.queries.events())[-1].number, "x")
+            )
+            world.pass_time(2 * HOUR)
+            with pytest.raises(ExternalIdError, match="listed with the ID 007"):
+                await imported(world, read(f"{HEAD}Q,Q,7,,{JUNE}\n"), first)
+
+    asyncio.run(run())
+
+
+@pytest.mark.integration
+def test_late_id_switches_off_no_guard_against_a_corrected_title_or_price(read):
+    head = "event,market,external_id,closes,liquidity,price\n"
+
+    async def run():
+        async with opened(Setup("cup")) as world:
+            rows = "Old,Old,,never,,\nWill it resing?,A,,never,,\nE,A,,never,,\nE,B,,never,,\n"
+            await imported(world, read(head + rows + "P,P,,never,10,40%\n"))
+            queries = (await world.client("olga")).queries
+            markets = await queries.markets()
+            subjects = (await world.office("olga")).subjects(await queries.events(), markets)
+            old, _, _, second, priced = markets[-5:]
+            with world.catalogue.writing() as transaction:
+                write_entry(transaction, Kind.EVENT, old.event, {"title": "New"}, subjects)
+                write_entry(transaction, Kind.MARKET, old.number, {"title": "New"}, subjects)
+                write_entry(transaction, Kind.MARKET, second.number, {"title": "Bee"}, subjects)
+            for row in ("New,New,n", "Will it resign?,A,w", "E,A,a,never,,\nE,Bee,b"):
+                with pytest.raises(MarketsFileError, match="_was"):
+                    await imported(world, read(f"{head}{row},never,,\n"))
+            for name, intent in (("bob", Intent.BUY_NO), ("alice", Intent.BUY_YES)):
+                await (await world.client(name)).orders.place(priced.number, intent, 5_000, 1_000)
+            before, after = (read(f"{head}P,P,p,never,10,{price}%\n") for price in (40, 70))
+            with pytest.raises(MarketsFileError, match="would give money away"):
+                await imported(world, after, before)
 
     asyncio.run(run())
