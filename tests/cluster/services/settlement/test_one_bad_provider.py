@@ -69,7 +69,9 @@ async def _pay_reward(site: Site, owner: bytes) -> list[tuple[bytes, int]]:
     wallet = PayingWallet(site.urls, site.vault, development_keys()[7])
     try:
         await wallet.approve()
-        await wallet.pay((await wallet.holdings()).nonce, [Payment(owner, 5 * USDC, MARK)])
+        while not (held := await wallet.holdings()).allowance:  # A provider may lag.
+            await asyncio.sleep(2)
+        await wallet.pay(held.nonce, [Payment(owner, 5 * USDC, MARK)])
         while True:
             deposits = (await wallet.page(0, [], is_final=True)).deposits
             payments = [one for one in deposits if one.mark == MARK]
