@@ -10,4 +10,4 @@ const ask = async (method, ...params) =>
 
 const [from] = await ask('eth_requestAccounts');
 const data = encodeFunctionData({ abi: erc20Abi, functionName: 'transfer', args: [process.argv[2], 100_000_000n] });
-console.log(await ask('eth_sendTransaction', { from, to: (await exchange.get('/v1/vault')).usdc, data }));
+console.log(await ask('eth_sendTransaction', { from, to: (await exchange.get('/v1/status')).vault.usdc, data }));
