@@ -9,6 +9,7 @@ import sys
 import tomllib
 from contextlib import ExitStack, contextmanager
 from decimal import Decimal
+from threading import Thread
 from typing import NamedTuple
 
 import pytest
@@ -35,6 +36,7 @@ pytestmark = [
     pytest.mark.skipif(shutil.which("npm") is None, reason="npm is not installed"),
 ]
 GUIDE = (ROOT / "docs/start/own-product.md").read_text()
+QUORUMBOOK = (sys.executable, "-m", "quorumbook.cluster")
 USDC = 1_000_000
 TITLE = "Will <b>the Owls</b> win?"
 
@@ -52,7 +54,9 @@ def started(folder, *words, **variables):
     options = {"cwd": folder, "env": os.environ | variables, "text": True}
     with subprocess.Popen([*map(str, words)], stdout=subprocess.PIPE, **options) as process:
         try:
-            yield process.stdout.readline()
+            first_line = process.stdout.readline()
+            Thread(target=process.stdout.read, daemon=True).start()  # A full pipe would block it.
+            yield first_line
         finally:
             process.kill()
 
@@ -75,8 +79,8 @@ def product(tmp_path_factory):
     """Start it before the browser's event loop."""
     parent, (port,) = tmp_path_factory.mktemp("product"), free_ports(1)
     folder, token = installed_example(parent), parent / "product/backend.token"
-    made = Terminal(parent / "none")("web", "backend", "shop", "--token-file", str(token))
-    tables = tables_of_the_guide(port, made["hash"])
+    made = run(folder, *QUORUMBOOK, "web", "backend", "shop", "--token-file", token, "--json")
+    tables = tables_of_the_guide(port, json.loads(made)["hash"])
     differences = Differences(maker=True, waits={"challenge_seconds": 1}, **tables)
     with ExitStack() as ending:
         exchange = ending.enter_context(reference_exchange(parent / "exchange", differences))
@@ -87,8 +91,7 @@ def product(tmp_path_factory):
         (folder / "webhook.secret").write_text(secret["secret"])
 
         words = ("desk", "--api", "--port", 0, "--json", "--data", service.data)
-        command = (sys.executable, "-m", "quorumbook.cluster", *words)
-        desk = json.loads(ending.enter_context(started(ROOT, *command)))
+        desk = json.loads(ending.enter_context(started(ROOT, *QUORUMBOOK, *words)))
         shutil.copy(desk["token_file"], folder)
         places = {"PORT": str(port), "EXCHANGE_URL": exchange.url, "DESK_URL": desk["url"]}
         first_line = ending.enter_context(started(folder, "node", "backend.mjs", **places))

@@ -115,4 +115,5 @@ def _name_markets(transaction: Transaction, subjects: Sequence[dict[str, Any]]) 
         title = titles[data["market"]]
         yes, no = title.sides or ("Yes", "No")
         names = {"title": title.market, "event_title": title.event, "yes": yes, "no": no}
-        data["market"] = {"id": data["market"], **names}
+        own_ids = {"external_id": title.external_id, "event_external_id": title.event_external_id}
+        data["market"] = {"id": data["market"], **own_ids, **names}

@@ -47,6 +47,8 @@ class Differences:
     """The table [parlays]. The maker then runs beside a resolver, and its house is funded."""
     webhooks: Mapping[str, object] = field(default_factory=dict)
     """The table [webhooks]."""
+    web: Mapping[str, object] = field(default_factory=dict)
+    """More keys of the table [web], such as backends."""
     maker: bool = False
     """Whether [hosts] names a maker, as the guide says for staff. It has no cash yet."""
     passkeys: bool = False

@@ -59,6 +59,7 @@ def with_differences(file: ExchangeFile, differences: Differences) -> ExchangeFi
         named_outcomes=differences.named_outcomes,
         parlays=dict(differences.parlays),
         webhooks=dict(differences.webhooks),
+        web={**file.web, **differences.web},
         hosts=structs.replace(
             file.hosts,
             database_url=differences.database[0],

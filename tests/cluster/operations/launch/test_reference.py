@@ -76,6 +76,7 @@ def test_each_choice_changes_only_its_own_key(tmp_path: Path) -> None:
         "rates": ({"reads": 200}, {"rates.reads"}),
         "parlays": ({"cash": 9}, {"parlays.cash", "hosts.maker"}),
         "webhooks": ({"large_fill": 5}, {"webhooks.large_fill"}),
+        "web": ({"cors_origins": ["https://app.example"]}, {"web.cors_origins"}),
         "maker": (True, {"hosts.maker"}),
         "passkeys": (True, {"passkeys"}),
         "named_outcomes": (False, {"named_outcomes"}),

@@ -3,13 +3,15 @@
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from quorumbook.client.history.database import DatabaseError, open_database
+from quorumbook.cluster.runtime.catalogue.external_ids import keep_external_id
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.cluster.runtime.catalogue.tables import Kind, subject_of, write_entry
+from quorumbook.cluster.runtime.catalogue.tables import Kind, Subjects, write_entry
 from quorumbook.cluster.services.history.retention import remove_before
 from quorumbook.cluster.services.history.rewind import rewind
 from quorumbook.cluster.services.web.exchange.leader_names import write_name
@@ -91,10 +93,12 @@ def test_events_have_titles_and_wallets_and_the_order_of_the_log(queued: Queued)
         store.migrate()
         with store.database.transaction() as transaction:
             write_name(transaction, address_of(ME), "Owl")
-            write_entry(transaction, Kind.MARKET, 1, {"title": "Will it snow?"}, None)
             names = first[-1]["data"]["market"]
-            subject = subject_of(b"", names["event_title"], names["title"])
-            transaction.execute("UPDATE web_catalogue SET subject = ?", (subject,))
+            event = SimpleNamespace(name=names["event_title"])
+            market = SimpleNamespace(name=names["title"], event=1)
+            subjects = Subjects(b"", {1: event}, {1: market})
+            write_entry(transaction, Kind.MARKET, 1, {"title": "Will it snow?"}, subjects)
+            keep_external_id(transaction, Kind.MARKET, 1, subjects, "snow-1")
     exchange.execute(accounts.SubaccountOpen(ME))
     exchange.trade(Intent.BUY_YES, 999, 0.5)
     for price in (4_000, 3_000):
@@ -108,7 +112,7 @@ def test_events_have_titles_and_wallets_and_the_order_of_the_log(queued: Queued)
         exchange.execute(command)
 
     fill, *withdrawals, result = queued.take()
-    market = {**names, "title": "Will it snow?"}
+    market = {**names, "title": "Will it snow?", "external_id": "snow-1"}
     assert float(fill["data"].pop("fee")) > 0
     assert fill["data"].pop("order")
     assert fill["data"] == {
