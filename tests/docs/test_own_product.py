@@ -24,6 +24,7 @@ from tests.support.reference.exchange import ReferenceExchange, reference_exchan
 from tests.support.reference.public_file import SERVER
 from tests.support.staff import appoint_staff
 from tests.support.terminal import Terminal
+from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.public_clients.environment import needs_clients
 
@@ -105,6 +106,20 @@ def submit(page, button, **fields):
     page.get_by_role("button", name=button).click()
 
 
+def bet(page, outcome, shares):
+    """Return the shares that the stream reports. The maker may move its price just then."""
+
+    def has_filled():
+        submit(page, f"Buy {outcome} at", Shares=shares)
+        expect(page.locator("#status")).not_to_have_text("Please wait…")
+        return not page.locator("#status").inner_text()
+
+    wait_until(has_filled)
+    expect(page.locator("#news")).to_contain_text(f"{outcome} at")
+    bought = re.findall(rf"bought (\S+) {outcome} at", page.locator("#news").inner_text())
+    return sum(map(Decimal, bought))
+
+
 def test_user_signs_up_bets_and_is_paid_without_the_trading_page(product, chromium):
     exchange, errors, asked = product.exchange, [], []
     expect.set_options(timeout=PATIENCE_MS)
@@ -134,23 +149,20 @@ def test_user_signs_up_bets_and_is_paid_without_the_trading_page(product, chromi
     exchange.give(wallet, usdc=100 * USDC)
     submit(user, "Deposit", Amount="40")
     expect(user.locator("#cash")).to_have_text("40", timeout=4 * PATIENCE_MS)
-    submit(user, "Buy yes at", Shares="10")
-    expect(user.locator("#news")).to_contain_text("You bought")
-    submit(user, "Buy no at", Shares="4")
-    expect(user.locator("#news")).to_contain_text("no at")
+    held = bet(user, "yes", "5") - bet(user, "no", "3")
     cash = user.locator("#cash").inner_text()
     expect(user.locator("#recorded")).to_have_text(cash)
     records = user.evaluate("fetch('/api/me').then((answer) => answer.json())")["records"]
-    assert records["positions"] == [{"market": market["id"], "yes": "6", "no": "0"}]
+    assert records["positions"] == [{"market": market["id"], "yes": f"{held.normalize():f}", "no": "0"}]
 
     result = {"ID of the market": "game-17", "Evidence": "2:1, https://example.org/final"}
     submit(admin, "Sign the result", **result)
     expect(admin.get_by_role("status")).to_contain_text("quorumbook confirm")
     product.second_person("confirm", admin.get_by_role("status").inner_text().split()[-1], "--yes")
 
-    expect(user.locator("#news")).to_contain_text("You were paid 6 USDC")
-    expect(user.locator("#cash")).to_have_text(str(Decimal(cash) + 6))
-    expect(user.locator("#recorded")).to_have_text(str(Decimal(cash) + 6))
+    expect(user.locator("#news")).to_contain_text(f"You were paid {held.normalize():f} USDC")
+    expect(user.locator("#cash")).to_have_text(f"{(Decimal(cash) + held).normalize():f}")
+    expect(user.locator("#recorded")).to_have_text(user.locator("#cash").inner_text())
     admin.reload()
     expect(admin.get_by_role("heading", name=TITLE)).to_contain_text("The result: yes")
     if folder := os.environ.get("QUORUMBOOK_SCREENSHOTS"):

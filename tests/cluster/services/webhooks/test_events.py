@@ -96,8 +96,8 @@ def test_events_have_titles_and_wallets_and_the_order_of_the_log(queued: Queued)
             names = first[-1]["data"]["market"]
             event = SimpleNamespace(name=names["event_title"])
             market = SimpleNamespace(name=names["title"], event=1)
-            subjects = Subjects(b"", {1: event}, {1: market})
-            write_entry(transaction, Kind.MARKET, 1, {"title": "Will it snow?"}, subjects)
+            subjects, title = Subjects(b"", {1: event}, {1: market}), {"title": "Will it snow?"}
+            write_entry(transaction, Kind.MARKET, 1, title, subjects, is_original=True)
             keep_external_id(transaction, Kind.MARKET, 1, subjects, "snow-1")
     exchange.execute(accounts.SubaccountOpen(ME))
     exchange.trade(Intent.BUY_YES, 999, 0.5)
