@@ -153,14 +153,15 @@ def test_user_signs_up_bets_and_is_paid_without_the_trading_page(product, chromi
     cash = user.locator("#cash").inner_text()
     expect(user.locator("#recorded")).to_have_text(cash)
     records = user.evaluate("fetch('/api/me').then((answer) => answer.json())")["records"]
-    assert records["positions"] == [{"market": market["id"], "yes": f"{held.normalize():f}", "no": "0"}]
+    shares = f"{held.normalize():f}"
+    assert records["positions"] == [{"market": market["id"], "yes": shares, "no": "0"}]
 
     result = {"ID of the market": "game-17", "Evidence": "2:1, https://example.org/final"}
     submit(admin, "Sign the result", **result)
     expect(admin.get_by_role("status")).to_contain_text("quorumbook confirm")
     product.second_person("confirm", admin.get_by_role("status").inner_text().split()[-1], "--yes")
 
-    expect(user.locator("#news")).to_contain_text(f"You were paid {held.normalize():f} USDC")
+    expect(user.locator("#news")).to_contain_text(f"You were paid {shares} USDC")
     expect(user.locator("#cash")).to_have_text(f"{(Decimal(cash) + held).normalize():f}")
     expect(user.locator("#recorded")).to_have_text(user.locator("#cash").inner_text())
     admin.reload()

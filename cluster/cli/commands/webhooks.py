@@ -28,7 +28,7 @@ _FAILURES = (ClientError, KeyReadError)
 
 @click.group("webhooks")
 def command() -> None:
-    """Send markets, deposits, withdrawals, new users and large fills to your own systems.
+    """Send markets, deposits, withdrawals, new users, fills and payouts to your own systems.
 
     Receivers are listed under [webhooks] in exchange.toml. Run these commands on the
     recorder's server.

@@ -16,7 +16,7 @@ const backendToken = secret('backend.token');
 async function onboard(request, session, terms) {
   // Name only headers that your own proxy or CDN sets, or users choose their country.
   const ip = IP_HEADER ? request.headers[IP_HEADER.toLowerCase()] : request.socket.remoteAddress;
-  const user = { ip, country: request.headers[COUNTRY_HEADER?.toLowerCase()] };
+  const user = { ip, country: COUNTRY_HEADER && request.headers[COUNTRY_HEADER.toLowerCase()] };
   const exchange = new Client({ url: EXCHANGE_URL, backendToken, user });
   const key = { label: 'page', expires_at: session.ends };
   keepKey(session, (await exchange.onboard({ signer: walletOf(session.name), budget: BUDGET, key, ...terms })).key);

@@ -25,8 +25,10 @@ export function receive(body, headers) {
   // An event can come twice. It then has the same ID.
   if (database.prepare('SELECT 1 FROM events WHERE id = ?').get(id)) return;
   if (type === 'exchange.restored') {
-    const later = 'rowid > IFNULL((SELECT rowid FROM events WHERE id = ?), 0)';
-    database.prepare(`DELETE FROM events WHERE ${later}`).run(data.last_valid_event?.id ?? '');
+    const last = database.prepare('SELECT rowid FROM events WHERE id = ?').get(data.last_valid_event?.id ?? '');
+    // This status holds the queue, until a person has repaired the records.
+    if (!last) throw new Refusal(410, 'It is not known which records still count.');
+    database.prepare('DELETE FROM events WHERE rowid > ?').run(last.rowid);
   }
   const { cash = 0, yes = 0, no = 0 } = CHANGES[type]?.(data) ?? {};
   const subject = [data.user?.wallet ?? null, data.market?.id ?? data.parlay ?? null];
