@@ -12,14 +12,15 @@ const BUDGET = '1000'; // USDC a day, which is also the most that a stolen API k
 const BODY_BYTES = 65_536;
 const backendToken = secret('backend.token');
 
-/** Gives a user an approval and an API key, after a deposit if `terms` has one. It is safe to repeat. */
-async function onboard(request, session, terms) {
+/** Gives a user an approval and an API key, after a deposit if there is an amount. It is safe to repeat. */
+async function onboard(request, session, { amount, id, terms: acceptTerms, renew }) {
   // Name only headers that your own proxy or CDN sets, or users choose their country.
   const ip = IP_HEADER ? request.headers[IP_HEADER.toLowerCase()] : request.socket.remoteAddress;
   const user = { ip, country: COUNTRY_HEADER && request.headers[COUNTRY_HEADER.toLowerCase()] };
   const exchange = new Client({ url: EXCHANGE_URL, backendToken, user });
   const key = { label: 'page', expires_at: session.ends };
-  keepKey(session, (await exchange.onboard({ signer: walletOf(session.name), budget: BUDGET, key, ...terms })).key);
+  const terms = { deposit: amount, depositId: id, acceptTerms, budget: BUDGET, replaceApproval: Boolean(renew), key };
+  keepKey(session, (await exchange.onboard({ signer: walletOf(session.name), ...terms })).key);
 }
 
 async function startSession(response, input) {
@@ -47,7 +48,7 @@ async function answer(request, response) {
     case 'GET /api/me':
       return { name, wallet, key, records: recordsOf(wallet) };
     case 'POST /api/start':
-      return onboard(request, session, { deposit: input.amount, depositId: input.id, acceptTerms: input.terms });
+      return onboard(request, session, input);
     case 'POST /api/markets':
       requireAdmin(session);
       return list(input);

@@ -47,10 +47,10 @@ if (me && me.name !== 'admin') {
   $('terms').hidden = !terms || Boolean(terms.accepted_at);
   $('terms-text').textContent = terms?.text;
   $('deposit').elements.terms.value = terms?.version;
-  onSubmit($('deposit'), async ({ amount, terms }, button) => {
+  onSubmit($('deposit'), async ({ amount, terms, renew }, button) => {
     // The ID outlasts a failure and a reload, so that trying again does not deposit twice.
     const deposit = button.value === 'deposit' && { amount, id: (sessionStorage.deposit ??= crypto.randomUUID()) };
-    await backend('start', { ...deposit, terms });
+    await backend('start', { ...deposit, terms, renew });
     if (deposit) delete sessionStorage.deposit;
     location.reload();
   });

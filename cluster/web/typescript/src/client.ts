@@ -9,6 +9,7 @@ import { pageOrigin, randomName } from './platform.js';
 import { type ApiKey, sign } from './signing.js';
 import { Stream, type StreamOptions } from './stream.js';
 import type { Answer, Input, Item, ListPath, Method, Path, Schemas } from './types.js';
+import { type Connection, logIn, type Signer } from './wallet-login.js';
 
 export interface ClientOptions {
   /** The exchange's address, such as `http://127.0.0.1:7500`. */
@@ -140,19 +141,35 @@ export class Client {
    * After any failure, call it again with the same terms. It leaves out what is done, and never deposits twice.
    */
   onboard(terms: Onboarding): Promise<Onboarded> {
-    const send = (method: string, path: string, body: unknown, login: Record<string, string>): Promise<unknown> => {
-      const [url, name] = [new URL(path, this.#url), method === 'GET' ? undefined : randomName()];
-      return this.#withRetries({ method, url, body: JSON.stringify(body), name, signal: terms.signal, login });
+    return onboard(this.#connection(terms.signal), terms);
+  }
+
+  /** Logs a wallet in, for what a key may not do, such as withdrawing. End it with `post('/v1/logout')`. */
+  async logIn(signer: Signer): Promise<Pick<Client, 'get' | 'post' | 'put' | 'patch' | 'delete'>> {
+    const { headers } = await logIn(this.#connection(), signer);
+    return {
+      get: this.#method('get', headers),
+      post: this.#method('post', headers),
+      put: this.#method('put', headers),
+      patch: this.#method('patch', headers),
+      delete: this.#method('delete', headers),
     };
-    return onboard({ send, origin: pageOrigin ?? this.#url.origin, isBackend: isBackend(this.#credentials) }, terms);
   }
 
-  #method<M extends Method>(method: M) {
+  #connection(signal?: AbortSignal): Connection {
+    return {
+      send: (method, path, body, login) => this.#request(method, path, { body, signal }, login),
+      origin: pageOrigin ?? this.#url.origin,
+      isBackend: isBackend(this.#credentials),
+    };
+  }
+
+  #method<M extends Method>(method: M, login?: HttpRequest['login']) {
     return <P extends Path<M>>(path: P, ...[input]: Arguments<M, P>): Promise<Result<M, P>> =>
-      this.#request(method.toUpperCase(), path, (input ?? {}) as Terms) as Promise<Result<M, P>>;
+      this.#request(method.toUpperCase(), path, (input ?? {}) as Terms, login) as Promise<Result<M, P>>;
   }
 
-  async #request(method: string, path: string, terms: Terms): Promise<unknown> {
+  async #request(method: string, path: string, terms: Terms, login?: HttpRequest['login']): Promise<unknown> {
     const { signal } = terms;
     signal?.throwIfAborted();
     const url = addressOf(this.#url, path, terms);
@@ -160,8 +177,9 @@ export class Client {
     const name = method === 'GET' ? undefined : (terms.idempotencyKey ?? randomName());
     const overHttp = (): Promise<unknown> => {
       const body = terms.body === undefined ? undefined : JSON.stringify(terms.body);
-      return this.#withRetries({ method, url, body, name, signal });
+      return this.#withRetries({ method, url, body, name, signal, login });
     };
+    if (ordered && login) throw new TypeError('send orders and cancels with an API key');
     if (!ordered || name === undefined) return overHttp();
     const marketsOf = async (event: string): Promise<number[]> => {
       const address = addressOf(this.#url, '/v1/events/{event}', { path: { event } });

@@ -1,17 +1,11 @@
 // From a wallet with USDC to an API key that trades. It stores nothing: the chain and the exchange know what is done.
-import { ApiError, type Status } from './errors.js';
+import { ApiError } from './errors.js';
 import { pause } from './pause.js';
 import { sha256 } from './platform.js';
 import { isApprovalAsAsked, isPaymentAsAsked, isSameHex } from './signed-terms.js';
 import type { ApiKey } from './signing.js';
 import type { Answer, Input, Method, Path, Schemas } from './types.js';
-
-/** An account or a wallet client of viem fits as it is. The typed data is that of `eth_signTypedData_v4`. */
-export type Signer = ({ address: string } | { account: { address: string } | undefined }) & {
-  signTypedData(typedData: any): Promise<string>;
-  /** Gets `{ message }`. Only a backend can log in without it, because wallets check the site only in a text. */
-  signMessage?(text: any): Promise<string>;
-};
+import { addressOfSigner, type Connection, failure, logIn, notAsAsked, type Signer } from './wallet-login.js';
 
 export interface Onboarding {
   signer: Signer;
@@ -25,7 +19,7 @@ export interface Onboarding {
   days?: number;
   /** Whether the approval lets the server ask for withdrawals to the wallet. Default: true. */
   mayWithdraw?: boolean;
-  /** Signs these limits even if the account has an approval that still lasts. That one is kept by default. */
+  /** Signs these limits even if the account has an approval. Set it only when the user asks for that. */
   replaceApproval?: boolean;
   /** The version of the exchange's terms that the user has read and accepted. */
   acceptTerms?: string;
@@ -45,18 +39,11 @@ export interface Onboarded {
   deposit: { transaction: string | null } | null;
 }
 
-/** What `Client` lends to it. */
-export interface Connection {
-  send(method: string, path: string, body: unknown, login: Record<string, string>): Promise<unknown>;
-  /** Which the text of the login must name. */
-  origin: string;
-  isBackend: boolean;
-}
-
 type Vault = Schemas['VaultView'];
 type Fields = Record<string, unknown>;
 
 const OPENING = 'a deposit of USDC opens an account, and with play money POST /v1/play/join does';
+const REPLACING = 'if the user wants a new one, set replaceApproval';
 const DAY_MS = 86_400_000;
 /** A signed deposit expires after ten minutes. */
 const RELAY_MS = 11 * 60_000;
@@ -74,8 +61,9 @@ export async function onboard(connection: Connection, terms: Onboarding): Promis
     if (!hadAccount && terms.deposit === undefined)
       throw failure('rejected', 'account_missing', `this wallet has no account yet: ${OPENING}`);
     if (terms.acceptTerms !== undefined) await wallet.acceptTerms(terms.acceptTerms);
+    const kept = hadAccount && !terms.replaceApproval ? await wallet.keptApproval() : undefined;
     const deposit = terms.deposit === undefined ? null : await wallet.deposit(terms.deposit, hadAccount);
-    const approval = await wallet.approve();
+    const approval = kept ?? (await wallet.approve());
     return {
       address: wallet.address,
       account: approval.account,
@@ -83,6 +71,9 @@ export async function onboard(connection: Connection, terms: Onboarding): Promis
       approval,
       deposit,
     };
+  } catch (error) {
+    // `rejected` and `refused` would say that no money has moved.
+    throw error instanceof ApiError && wallet.mayHavePaid ? error.as('unknown') : error;
   } finally {
     await wallet.logOut();
   }
@@ -90,16 +81,14 @@ export async function onboard(connection: Connection, terms: Onboarding): Promis
 
 class Wallet {
   readonly address: string;
+  mayHavePaid = false;
   readonly #connection: Connection;
   readonly #terms: Onboarding;
   #login: Record<string, string> = {};
 
   constructor(connection: Connection, terms: Onboarding) {
     const { signer, deposit, depositId, budget, days = 1 } = terms;
-    const address = 'address' in signer ? signer.address : signer.account?.address;
-    if (!address) throw new TypeError('signer needs an address or an account');
-    if (!connection.isBackend && !signer.signMessage)
-      throw new TypeError('without a backendToken, the signer also needs signMessage');
+    const address = addressOfSigner(signer);
     // A mistake that only the server found would come after the deposit.
     for (const amount of [budget, deposit ?? '1'])
       if (typeof amount !== 'string' || !/^\d{1,12}(\.\d{1,6})?$/.test(amount))
@@ -112,19 +101,9 @@ class Wallet {
 
   /** Returns whether the wallet has an account. */
   async logIn(): Promise<boolean> {
-    const { signer } = this.#terms;
-    const { origin, isBackend } = this.#connection;
-    const { message } = await this.#ask('post', '/v1/login/challenge', { address: this.address });
-    const [first, address] = message.split('\n');
-    const isForUs = first === `${new URL(origin).host} wants you to sign in with your Ethereum account:`;
-    if (!isForUs || !isSameHex(address, this.address)) throw notAsAsked('login');
-    const signed = isBackend ? 'typed_data' : 'text';
-    const signature = await (signed === 'text'
-      ? signer.signMessage!({ message })
-      : signer.signTypedData(typedLogin(message)));
-    const session = await this.#ask('post', '/v1/login', { message, signature, signed, cookie: false });
-    this.#login = { 'X-Login-Token': session.token!, 'X-CSRF-Token': session.csrf_token! };
-    return session.account !== null;
+    const { headers, hasAccount } = await logIn(this.#connection, this.#terms.signer);
+    this.#login = headers;
+    return hasAccount;
   }
 
   /** A login that cannot be ended now expires by itself, and nobody has its token. */
@@ -149,12 +128,26 @@ class Wallet {
     return { transaction };
   }
 
-  /** Returns the approval of slot 0. One that still lasts is kept, because the user may have lowered its limits. */
-  async approve(): Promise<Schemas['Approval']> {
-    const { signer, budget, days = 90, mayWithdraw = true, replaceApproval } = this.#terms;
+  /** Returns the approval of slot 0, if there is one. The user may have lowered or ended it, so it is not replaced. */
+  async keptApproval(): Promise<Schemas['Approval'] | undefined> {
+    const { budget, mayWithdraw = true } = this.#terms;
     const [{ data }, { time }] = await Promise.all([this.#ask('get', '/v1/approvals'), this.#ask('get', '/v1/time')]);
-    const known = data.find((one) => one.slot === 0 && one.state === 'active' && one.expires_at > time + LAST_MS);
-    if (known && !replaceApproval) return known;
+    const known = data.find((one) => one.slot === 0);
+    if (!known) return undefined;
+    if (known.state !== 'active' || known.expires_at <= time + LAST_MS)
+      throw failure('rejected', 'approval_ended', `the approval has ended: ${REPLACING}`);
+    const isWider =
+      Number(known.budget) > Number(budget) ||
+      1_000 * known.period_seconds < DAY_MS ||
+      (known.may_withdraw && !mayWithdraw);
+    if (isWider) throw failure('rejected', 'approval_wider', `the approval allows more than these terms: ${REPLACING}`);
+    return known;
+  }
+
+  /** Signs the approval of slot 0, and returns it. */
+  async approve(): Promise<Schemas['Approval']> {
+    const { signer, budget, days = 90, mayWithdraw = true } = this.#terms;
+    const { time } = await this.#ask('get', '/v1/time');
     // The server's time could make an approval last longer than was asked for, and a wrong clock only shorter.
     const expires_at = Math.min(time, Date.now()) + Math.round(days * DAY_MS);
     const asked = { budget, may_withdraw: mayWithdraw, expires_at };
@@ -177,6 +170,7 @@ class Wallet {
     const nonce = `0x${sha256(`Quorumbook deposit ${vault.address.toLowerCase()} ${this.#terms.depositId ?? 'first'}`)}`;
     const prepared = await this.#ask('post', '/v1/relays/prepare', { amount, nonce });
     const { authorization, typed_data: typed, paid_entry: entry } = prepared;
+    this.mayHavePaid = entry !== undefined;
     if (entry !== undefined) return { entry, transaction: null };
     const isAsAsked =
       isPaymentAsAsked(typed, { amount, to: vault.address, isDeposit: true }) &&
@@ -185,7 +179,11 @@ class Wallet {
     if (!isAsAsked) throw notAsAsked('deposit');
     const signature = await this.#terms.signer.signTypedData(typed);
     const relay = await this.#until(async () => {
-      const found = await this.#ask('post', '/v1/relays', { authorization, signature });
+      const found = await this.#ask('post', '/v1/relays', { authorization, signature }).catch((error: unknown) => {
+        this.mayHavePaid ||= error instanceof ApiError && error.status === 'unknown';
+        throw error;
+      });
+      this.mayHavePaid = found.state !== 'failed';
       return (found.state === 'done' || found.state === 'failed') && found;
     }, RELAY_MS);
     if (relay.state === 'failed') throw failure('rejected', relay.code!, relay.message!);
@@ -220,23 +218,3 @@ class Wallet {
     return this.#connection.send(method.toUpperCase(), path, body, this.#login) as Promise<Answer<M, P>>;
   }
 }
-
-/** It is made here, so that a login can be nothing else. */
-const typedLogin = (message: string): object => ({
-  types: {
-    EIP712Domain: [
-      { name: 'name', type: 'string' },
-      { name: 'version', type: 'string' },
-    ],
-    Login: [{ name: 'message', type: 'string' }],
-  },
-  primaryType: 'Login',
-  domain: { name: 'Quorumbook login', version: '1' },
-  message: { message },
-});
-
-const failure = (status: Status, code: string, message: string, cause?: unknown): ApiError =>
-  new ApiError({ status, code, message }, undefined, cause);
-
-const notAsAsked = (what: string): ApiError =>
-  failure('rejected', 'not_as_asked', `the server names another ${what} than yours, so it was not signed`);

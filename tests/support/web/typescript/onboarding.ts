@@ -47,7 +47,11 @@ async function refusesLie(path: string, lie: (answer: any) => void, unsigned: st
 }
 await refusesLie('/challenge', (answer) => (answer.message = `other.${answer.message}`), 'Login');
 for (const change of [{ value: '99000000' }, { to: second.address }, { nonce: `0x${'1'.repeat(64)}` }])
-  await refusesLie('/relays/prepare', (one) => Object.assign(one.typed_data.message, change), 'ReceiveWithAuthorization');
+  await refusesLie(
+    '/relays/prepare',
+    (one) => Object.assign(one.typed_data.message, change),
+    'ReceiveWithAuthorization',
+  );
 for (const change of [{ budgetUsdc: '501' }, { rights: 'withdraw' }, { periodSeconds: '1' }])
   await refusesLie('/approvals/prepare', (one) => Object.assign(one.typed_data.message, change), 'Approval');
 
@@ -66,6 +70,19 @@ await trader.patch('/v1/budget', { body: { budget: '20' } });
 const budgetAfter = async (replaceApproval: boolean) =>
   Number((await backend.onboard({ signer: first, budget: '500', replaceApproval })).approval.budget);
 assert.deepEqual([await budgetAfter(false), await budgetAfter(true)], [20, 500]);
+
+// An approval that allows more than the call, or that the user has ended, is neither used nor replaced.
+for (const narrower of [{ budget: '50' }, { budget: '500', mayWithdraw: false }])
+  await assert.rejects(backend.onboard({ signer: first, ...narrower }), { code: 'approval_wider' });
+const owner = await backend.logIn(onlyTypedData);
+await owner.delete('/v1/approvals/{slot}', { path: { slot: 0 } });
+const unpaid = backend.onboard({ signer: first, ...terms, depositId: 'never' });
+await assert.rejects(unpaid, { code: 'approval_ended', status: 'rejected' });
+await backend.onboard({ signer: first, budget: '500', replaceApproval: true });
+
+// No error says that nothing has happened once the deposit is paid.
+const wrongKey = backend.onboard({ signer: first, ...terms, key: { networks: ['office'] } });
+await assert.rejects(wrongKey, { status: 'unknown' });
 
 // A backend's idle connection ends by itself, and the next command opens another.
 const sockets: Socket[] = [];
@@ -87,6 +104,12 @@ const topUp = { signer: first, ...terms, deposit: '5', depositId: 'third' };
 await assert.rejects(backend.onboard({ ...topUp, signal: paid.signal }));
 globalThis.fetch = realFetch;
 assert.equal(await cashOf(await backend.onboard(topUp)), 40.5);
+
+// The wallet's login withdraws.
+await owner.post('/v1/withdrawals', { body: { amount: '10' } });
+assert.ok((await cashOf(done)) <= 30.5);
+await owner.post('/v1/logout');
+await assert.rejects(owner.get('/v1/balances'), { status: 'rejected' });
 
 // The answer of each write is lost once, and the call ends there.
 const lost = new Set<string>();
