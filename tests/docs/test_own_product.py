@@ -159,7 +159,8 @@ def test_user_signs_up_bets_and_is_paid_without_the_trading_page(product, chromi
     result = {"ID of the market": "game-17", "Evidence": "2:1, https://example.org/final"}
     submit(admin, "Sign the result", **result)
     expect(admin.get_by_role("status")).to_contain_text("quorumbook confirm")
-    product.second_person("confirm", admin.get_by_role("status").inner_text().split()[-1], "--yes")
+    command = admin.get_by_role("status").inner_text().split()[-2:]
+    run(ROOT, *QUORUMBOOK, *command, "--yes", "--data", product.second_person.data)
 
     expect(user.locator("#news")).to_contain_text(f"You were paid {shares} USDC")
     expect(user.locator("#cash")).to_have_text(f"{(Decimal(cash) + held).normalize():f}")
@@ -179,5 +180,6 @@ def test_backend_refuses_forged_webhooks_and_a_users_listing(product):
     assert visitor("POST", "/webhooks", {"type": "fill"}, **headers).status == 401
     assert visitor("POST", "/api/markets", {"id": "mine"}).status == 401
     assert visitor("POST", "/api/sign-up", {"name": "admin", "password": 10 * "a"}).status == 409
-    assert visitor("POST", "/api/sign-up", {"name": "bob", "password": 10 * "a"}).status == 200
+    welcome = visitor("POST", "/api/sign-up", {"name": "bob", "password": 10 * "a"})
+    visitor.cookie = welcome.headers["set-cookie"].partition(";")[0]
     assert visitor("POST", "/api/markets", {"id": "mine"}).status == 403
