@@ -52,7 +52,7 @@ def test_web_bot_prints_what_its_page_shows_and_the_readme_places_an_order(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    start, run, trade = blocks("sh", WEB_PAGE)
+    start, run, trade, _ = blocks("sh", WEB_PAGE)  # test_ordered_commands.py runs the last one.
     try:
         in_new_terminal(start, free_base_port(), monkeypatch)
         run = run.replace("http://127.0.0.1:7500", Terminal(DATA)("status")["web"][0]["url"])

@@ -31,7 +31,7 @@ def type_in(line: str) -> None:
     if words[0] == "up" and not DATA.exists():
         words += ["--base-port", str(free_base_port())]
     result = CliRunner().invoke(app, words)
-    assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output)
+    assert (program, result.exit_code) == ("quorumbook", 0), (line, result.output, result.exception)
 
 
 def follow_quickstart(monkeypatch: pytest.MonkeyPatch) -> None:
