@@ -19,6 +19,7 @@ from tests.support.web.moderators import Moderator, soon
 from tests.support.web.passkeys import on_localhost
 from tests.support.web.phone_view import look_in_two_languages
 from tests.support.web.play_exchange import PlayExchange
+from tests.support.web.reloading import json_after_reload
 from tests.support.web.taps import tap_three_times
 
 __all__ = ["chromium", "exchange", "new_phone"]
@@ -106,9 +107,8 @@ def test_refund_of_a_result_that_was_seen_is_shown_once(
     page.reload()
     await_cursor("record seen", phone.get("/v1/activity?kind=deposit")["data"][0]["time"])
     expect(page.locator(".last-visit")).to_have_count(0)
-    with page.expect_response("**/v1/play/refunds/me?*") as again:
-        page.reload()
-    assert again.value.json()["data"] == []
+    again = json_after_reload(page, r"/v1/play/refunds/me\?")
+    assert again["data"] == []
 
 
 def test_member_who_watches_gets_one_notice_for_each_cancellation_and_payouts_stay_in_the_history(

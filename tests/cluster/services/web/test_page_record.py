@@ -17,6 +17,7 @@ from tests.cluster.services.web.test_page_trading import PHONE, assert_accessibl
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser, approve
 from tests.support.web.phone_view import look, look_in_two_languages
+from tests.support.web.reloading import json_after_reload
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -70,9 +71,8 @@ def test_fills_and_the_end_of_an_order_are_announced_once_and_stay_in_the_histor
     expect(page.locator("tbody tr")).to_contain_text(rows)
     assert_accessible(page)
     look_in_two_languages(page, "record")
-    with page.expect_response(re.compile("/v1/activity.*from=")) as again:
-        page.reload()
-    assert [row["kind"] for row in again.value.json()["data"]] == ["order_ended"]
+    again = json_after_reload(page, "/v1/activity.*from=")
+    assert [row["kind"] for row in again["data"]] == ["order_ended"]
     expect(page.locator("tbody tr")).to_contain_text(rows)
     expect(page.locator(".last-visit")).to_have_count(0)
 

@@ -18,6 +18,7 @@ from tests.cluster.services.web.test_page_on_a_phone import venue
 from tests.cluster.services.web.test_page_trading import assert_accessible, new_market, phone
 from tests.cluster.services.web.test_titles import shown
 from tests.support.waiting import wait_until
+from tests.support.web.reloading import json_after_reload
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 
@@ -104,9 +105,8 @@ def test_payout_of_a_cancelled_market_is_shown_once_at_the_next_visit(phone: Vis
     expect(page.locator(".last-visit")).to_contain_text("Cancelled. $200.00 was paid")
     expect(page.locator(".outcome")).to_contain_text("YES paid $50.00, and of NO $50.00")
     assert_accessible(page)
-    with page.expect_response("**/v1/activity?*") as again:
-        page.reload()
-    assert [row["kind"] for row in again.value.json()["data"]] == ["redeem"]  # It was seen.
+    again = json_after_reload(page, r"/v1/activity\?")
+    assert [row["kind"] for row in again["data"]] == ["redeem"]  # It was seen.
     expect(page.locator(".outcome")).to_contain_text("Your $100.00 on YES paid $200.00.")
     expect(page.locator(".last-visit")).to_have_count(0)
 
