@@ -6,7 +6,7 @@ So it needs no markets file, and the maker of such a file needs no database.
 import time
 from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import Final, override
 
 from blake3 import blake3
 
@@ -94,6 +94,7 @@ class _Questions(Directory):
         self._address = address
         self._new: list[tuple[MarketRecord, EventRecord]] = []
 
+    @override
     async def refresh(self, queries: Queries) -> None:
         await super().refresh(queries)
         for market, event in self._new:
@@ -107,7 +108,9 @@ class _Questions(Directory):
             await self._fund()
             self._new.clear()
 
-    def _add(self, market: MarketRecord, record: EventRecord) -> None:
+    @override
+    async def _find(self, queries: Queries, market: MarketRecord, record: EventRecord) -> None:
+        """Leave it to `refresh`, which also funds the market."""
         if market.state not in RESOLVED and is_question(record.name):
             self._new.append((market, record))
 
