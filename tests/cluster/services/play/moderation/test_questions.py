@@ -176,7 +176,7 @@ def test_wrong_winner_is_corrected_and_then_cancelled(
     assert "proposed already" in moderator.do("resolve", event, winner=blue)
 
     moderator.do("correct", event, winner=blue, evidence="Blue won 2:1.")
-    soon(lambda: moderator.proposed(event) == ["0", "1", None])
+    soon(lambda: moderator.proposed(event) == ["0", "1", "0"])
     soon(lambda: "Blue won" in str(moderator.shown(event, "evidence")[1]))
 
     moderator.do("cancel", event)
