@@ -84,8 +84,9 @@ async def make_plan(importer: Importer, exchange: Exchange, *, allows_contracts:
             f"{unused:,} empty transactions, and may still pay some of its rows meanwhile"
         )
     if rows and not wallet.compares_providers and not wallet.is_development:
-        plan.notes.append(
-            "one provider alone says what was paid. Name three, so that two must agree"
+        plan.obstacles.append(
+            "one provider could hide payments, and have them made again. Name three, so that two "
+            "must agree"
         )
     return plan
 

@@ -208,3 +208,18 @@ def test_paused_vault_stops_the_import_until_later(
     world.call_vault(GUARDIAN, "unpause")
     run(world, amounts)
     assert world.credited(amounts) == amounts
+
+
+def test_single_provider_of_a_public_chain_is_refused(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    start = importer.Importer.__init__
+
+    def as_on_a_public_chain(self, wallet, *arguments, **options):
+        wallet.is_development = False
+        start(self, wallet, *arguments, **options)
+
+    monkeypatch.setattr(importer.Importer, "__init__", as_on_a_public_chain)
+    (obstacle,) = run(world, balances(2)).obstacles
+    assert "two must agree" in obstacle
+    assert not world.signed
