@@ -1,9 +1,10 @@
 """How long a client waits."""
 
-import time
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Final, Self
+
+from quorumbook.config import clocks
 
 SLOWNESS_MAX: Final = 4.0
 
@@ -38,7 +39,7 @@ class ClientTiming:
     and proportionally later if this is longer. Whatever this is, a node that does not answer a ping
     is left as soon as another node names a different leader.
     """
-    wall_ns: Callable[[], int] = field(default=time.time_ns, repr=False)
+    wall_ns: Callable[[], int] = field(default=clocks.time_ns, repr=False)
     """The clock for signed writes, in nanoseconds since 1970. Simulations pass their own."""
 
     def for_slow_nodes(self, slowness: float) -> Self:

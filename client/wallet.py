@@ -8,7 +8,6 @@ async with Client(addresses, key) as client: ...
 """
 
 import random as randomness
-import time
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -25,6 +24,7 @@ from quorumbook.client.transport.connection import Address, Connection
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.tls import Tls
+from quorumbook.config import clocks
 from quorumbook.config.secp256k1 import PrivateKey
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.rights import Rights
@@ -136,7 +136,7 @@ class KeyRegistry:
         Raises NotConnectedError.
         """
         cluster_id = await self._ask(lambda connection: connection.cluster_id())
-        now_ns = time.time_ns()
+        now_ns = clocks.time_ns()
         if vault == (0, NO_VAULT) and self._vault is not None:
             vault = self._vault
         domain = SigningDomain(cluster_id, *vault)

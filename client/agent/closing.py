@@ -1,7 +1,6 @@
 """The tool that closes positions. Its docstring is what a model learns about it."""
 
 import asyncio
-import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable
 from decimal import Decimal
@@ -29,6 +28,7 @@ from quorumbook.client.agent.reading import AnyMarket
 from quorumbook.client.agent.tickets import TICKET_SECONDS
 from quorumbook.client.pipelining import each_after_first, together
 from quorumbook.client.web.requests import ApiError, Json
+from quorumbook.config import clocks
 
 SLIPPAGE: Final = 0.1
 _SALES_AT_ONCE: Final = 8
@@ -172,7 +172,7 @@ class ClosingTool:
         order = {"market": market, "side": "sell", "outcome": outcome, "time_in_force": "ioc"}
         # Only a reduce-only order may be smaller than the market's minimum.
         order |= {"shares": amount_text(shares), "reduce_only": True, "self_trade": "cancel_taker"}
-        exchange, now = self._exchange, int(time.time())
+        exchange, now = self._exchange, int(clocks.time())
         while True:
             body = order | {"price": amount_text(prices[-1])}
             try:

@@ -1,7 +1,6 @@
 """The tools for parlays. Their docstrings are what a model learns about them."""
 
 import secrets
-import time
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import asdict
 from decimal import Decimal
@@ -36,6 +35,7 @@ from quorumbook.client.web.answers import (
     PricedLeg,
 )
 from quorumbook.client.web.requests import ApiError, Json
+from quorumbook.config import clocks
 
 _KIND: Final = "parlay"
 _Legs = Annotated[
@@ -165,7 +165,7 @@ class ParlayTools:
             order, api = self._read(ticket), self._exchange.api
             trade = await self._traded_before(order)
             if trade is None:
-                if time.time() > order.valid_until:
+                if clocks.time() > order.valid_until:
                     raise ToolError(
                         "The ticket has expired. See list_parlays, or prepare it again."
                     )
@@ -181,7 +181,7 @@ class ParlayTools:
         return confirm_parlay
 
     async def _prepared(self, parlay: int, shown: ParlayPreview | Parlay, amount: str) -> str:
-        now = int(time.time())
+        now = int(clocks.time())
         seconds = OWNER_SECONDS if self._exchange.requires_confirmation else TICKET_SECONDS
         legs = [(one.market, one.outcome, amount_text(one.price)) for one in shown.legs]
         ticket = ParlayTicket(parlay, legs, amount, amount_text(shown.payout), now, now + seconds)
@@ -210,7 +210,7 @@ class ParlayTools:
     async def _ask_owner(self, ticket: str, context: Context) -> Consent | Elicit[Consent]:
         """Return the question, if any. One call can run this twice, so it changes nothing."""
         order = self._read(ticket)
-        if time.time() > order.valid_until or await self._traded_before(order):
+        if clocks.time() > order.valid_until or await self._traded_before(order):
             return Consent(place=False)  # There is nothing to decide.
         await check_may_order(self._exchange)
         if not self._exchange.requires_confirmation:
@@ -225,7 +225,7 @@ class ParlayTools:
 
     async def _traded_before(self, ticket: ParlayTicket) -> Json | None:
         """Return the first answer, unless sending the ticket again would. Raises ApiError."""
-        is_new = time.time() <= ticket.prepared_at + TICKET_SECONDS
+        is_new = clocks.time() <= ticket.prepared_at + TICKET_SECONDS
         if is_new and not self._exchange.requires_confirmation:
             return None
         return await self._exchange.api.look_up("/v1/placed-parlay", ticket.key, ticket.prepared_at)

@@ -5,7 +5,6 @@ still offer within the limit. The second order has the same limit, and waits for
 """
 
 import asyncio
-import time
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Final
@@ -13,6 +12,7 @@ from weakref import WeakValueDictionary
 
 from quorumbook.client.agent.answers import amount_text
 from quorumbook.client.web.requests import ApiError, Json, WebApi
+from quorumbook.config import clocks
 
 _UNFILLED: Final = frozenset({"immediate", "spent"})
 """Every other reason is a cancel, by the owner or by the exchange."""
@@ -64,7 +64,7 @@ class Remainders:
             if first["repeated"]:
                 return together(first, await self._look_up(api, rest_key, period[0]))
             is_cancelled = sending.cancelled & {_ALL, first["order_id"]}
-            if api.had_unknown_result or is_cancelled or time.time() > period[1]:
+            if api.had_unknown_result or is_cancelled or clocks.time() > period[1]:
                 return first
             return together(first, await self._send_once(api, rest, rest_key))
 

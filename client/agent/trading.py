@@ -29,6 +29,7 @@ from quorumbook.client.agent.market_answers import titles
 from quorumbook.client.agent.reading import AnyMarket, Market
 from quorumbook.client.agent.tickets import OWNER_SECONDS, TICKET_SECONDS, Ticket
 from quorumbook.client.web.requests import ApiError, Json, WebApi
+from quorumbook.config import clocks
 
 REST_MINUTES: Final = 10
 REST_MINUTES_MAX: Final = 24 * 60
@@ -74,7 +75,7 @@ class TradingTools:
     ) -> str:
         """Check an order and show what it would do now. Nothing is traded until confirm_order."""
         budget = await check_may_order(self._exchange)
-        api, now = self._exchange.api, int(time.time())
+        api, now = self._exchange.api, int(clocks.time())
         seconds = OWNER_SECONDS if self._exchange.requires_confirmation else TICKET_SECONDS
         ticket = Ticket(
             market,
@@ -123,7 +124,7 @@ class TradingTools:
             # Looked up after the owner's answer too: another call may have placed it meanwhile.
             placed = await self._placed_before(order)
             if placed is None:
-                if time.time() > order.valid_until:
+                if clocks.time() > order.valid_until:
                     raise ToolError(_EXPIRED)
                 check_consent(consent)
             period = order.prepared_at or order.valid_until - TICKET_SECONDS, order.valid_until
@@ -162,7 +163,7 @@ class TradingTools:
         amounts = {"budget": budget, "max_order": largest_order}
         body: Json = {name: decimal_text(one) for name, one in amounts.items() if one is not None}
         if end_in_minutes:
-            body["expires_at"] = (int(time.time()) + 60 * end_in_minutes) * 1_000
+            body["expires_at"] = (int(clocks.time()) + 60 * end_in_minutes) * 1_000
         if not body:
             raise ToolError("Give `budget`, `largest_order` or `end_in_minutes`.")
         await self._exchange.budget()
@@ -178,7 +179,7 @@ class TradingTools:
     async def _ask_owner(self, ticket: str, context: Context) -> Consent | Elicit[Consent]:
         """Return the question, if any. One call can run this twice, so it changes nothing."""
         order = self._read(ticket)
-        if time.time() > order.valid_until or await self._placed_before(order):
+        if clocks.time() > order.valid_until or await self._placed_before(order):
             return Consent(place=False)  # There is nothing to decide.
         await check_may_order(self._exchange)
         if not self._exchange.requires_confirmation:
@@ -197,14 +198,14 @@ class TradingTools:
         Raises ApiError.
         """
         prepared_at = ticket.prepared_at or ticket.valid_until - TICKET_SECONDS
-        is_new = time.time() <= min(ticket.valid_until, prepared_at + TICKET_SECONDS)
+        is_new = clocks.time() <= min(ticket.valid_until, prepared_at + TICKET_SECONDS)
         if is_new and not self._exchange.requires_confirmation:
             return None
         query: Json = {"idempotency_key": ticket.idempotency_key(), "from": prepared_at * 1_000}
         try:
             return await self._exchange.api.get("/v1/placed-order", **query)
         except ApiError as error:
-            if error.code == "not_found" or time.time() > ticket.valid_until:
+            if error.code == "not_found" or clocks.time() > ticket.valid_until:
                 return None
             # An earlier call may have placed it, so "nothing happened" would be wrong.
             if error.status == "refused":

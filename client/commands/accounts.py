@@ -1,12 +1,12 @@
 """Subaccounts, transfers, withdrawals, agents and safeguards of one owner."""
 
-import time
 from typing import NamedTuple
 
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.arguments import check_fields, checked
 from quorumbook.client.commands.order_entry import CommandSender
 from quorumbook.client.replies import Reply
+from quorumbook.config import clocks
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.terms import AccountMode, Scope, StopReason
 from quorumbook.node.domain.units import MAX_SUPPLY
@@ -97,7 +97,7 @@ class Accounts:
         check_fields(terms, ApprovalTerms, "terms")
         budget = terms.budget_fields()
         grant = (self._sender.owner(account), terms.rights, terms.broker, terms.expiry_ns)
-        fields = (*grant, nonce or time.time_ns(), *budget)
+        fields = (*grant, nonce or clocks.time_ns(), *budget)
         return await self._sender.execute(lambda frames: frames.approval_set(*fields))
 
     async def end_approval(self, key: int, *, account: int | None = None) -> Reply:

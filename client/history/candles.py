@@ -1,6 +1,5 @@
 """Candles of any width, made of trades or of stored candles of a minute up to a day."""
 
-import time
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from typing import Final, NamedTuple
@@ -18,6 +17,7 @@ from quorumbook.client.history.paging import in_lists
 from quorumbook.client.history.records import Candle
 from quorumbook.client.history.revenue import DAY_NS
 from quorumbook.client.history.source import read_source
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import FIRST_PARLAY
 
 MINUTE_NS: Final = 60 * 10**9
@@ -293,7 +293,7 @@ def _known_until(transaction: Transaction) -> int:
     """Return the time up to which no trade is missing: now, while a recorder keeps up."""
     source = read_source(transaction)
     return max(
-        _newest_ns(transaction), time.time_ns() if source.is_current else source.confirmed_ns
+        _newest_ns(transaction), clocks.time_ns() if source.is_current else source.confirmed_ns
     )
 
 

@@ -4,10 +4,10 @@ These tables have migrations of their own. So a history without them can be read
 does not know them can still read the others.
 """
 
-import time
 from typing import Final, NamedTuple
 
 from quorumbook.client.history.database import DatabaseError, DatabaseUnavailableError, Transaction
+from quorumbook.config import clocks
 
 TABLE: Final = "history_source"
 LOADING: Final = "history_loading"
@@ -51,7 +51,7 @@ class Source(NamedTuple):
     @property
     def is_current(self) -> bool:
         """Whether a recorder keeps up with the exchange."""
-        return time.time_ns() - self.confirmed_ns < CURRENT_NS
+        return clocks.time_ns() - self.confirmed_ns < CURRENT_NS
 
 
 def create_tables(transaction: Transaction) -> None:

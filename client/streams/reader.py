@@ -4,7 +4,6 @@ Answers to queries, and subscriptions that outlive the connection.
 """
 
 import asyncio
-import time
 from collections.abc import Callable, Sequence
 from contextlib import AbstractAsyncContextManager
 from functools import partial
@@ -34,6 +33,7 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.leader_finder import LeaderFinder
 from quorumbook.client.transport.leader_watch import LeaderWatch
 from quorumbook.client.transport.loop_binding import LoopBinding
+from quorumbook.config import clocks
 from quorumbook.node.protocol import messages, refusals
 from quorumbook.node.protocol.encoding import encode_query
 
@@ -66,7 +66,7 @@ class _Troubles:
 
     def newest(self) -> str:
         """Return the cause. A refusal is none once the query has waited at a node again."""
-        seconds = 0 if self.sent_at is None else time.monotonic() - self.sent_at
+        seconds = 0 if self.sent_at is None else clocks.monotonic() - self.sent_at
         if seconds < _SLOW_SECONDS:
             return self.last
         return f"the node is slow: it has had the query for {seconds:.1f} s"
@@ -292,7 +292,7 @@ class Reader:
             self._requests += 1
             try:
                 request, connection = self._requests, await self.connected()
-                troubles.sent_at = time.monotonic()
+                troubles.sent_at = clocks.monotonic()
                 return await self._answers.of(connection, request, make(request))
             except QueryRefusedError as error:
                 troubles.note(str(error))

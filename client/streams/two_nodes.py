@@ -6,7 +6,6 @@ key, so that the program signs what the thief wants.
 
 import asyncio
 import struct
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Hashable
 from contextlib import asynccontextmanager, suppress
 from random import Random
@@ -20,6 +19,7 @@ from quorumbook.client.streams.agreement import Agreement, Word
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.config import clocks
 from quorumbook.node.domain.signing import SIGNING_RULES
 from quorumbook.node.protocol import messages
 
@@ -102,7 +102,7 @@ class TwoNodes:
         if not self.requires_signatures:
             await self._ask_if_due(log_index)
         if not self.requires_signatures and self.is_possible:
-            self._nodes.unconfirmed_at_ns = time.time_ns()
+            self._nodes.unconfirmed_at_ns = clocks.time_ns()
         return self.requires_signatures and self.is_possible
 
     async def _ask_if_due(self, log_index: int) -> None:

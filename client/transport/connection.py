@@ -4,7 +4,6 @@ import asyncio
 import math
 import random
 import socket
-import time
 from collections.abc import Callable, Sequence
 from functools import partial
 from ipaddress import ip_address
@@ -20,6 +19,7 @@ from quorumbook.client.transport.tls import (
     context_of,
     why_not_connected,
 )
+from quorumbook.config import clocks
 from quorumbook.node.domain.commands import FRAME_TYPE
 from quorumbook.node.domain.replies import REPLY, REPLY_SIZE
 from quorumbook.node.protocol import encoding, messages, refusals
@@ -445,7 +445,7 @@ class Connection(asyncio.Protocol):
         self._beat = self._loop.call_later(self._timing.heartbeat, self._send_beat)
 
     def _send_beat(self) -> None:
-        if time.time() > self.certificate_end:
+        if clocks.time() > self.certificate_end:
             # A new connection gets the renewed certificate. If there is none, this program must
             # not go on trading and look ready while no operator can connect.
             self.abort()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations  # `inspect.signature` would look for Wallet, which is optional.
 
-import time
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 from urllib.parse import urlsplit
@@ -13,6 +12,7 @@ from quorumbook.client.units import usdc
 from quorumbook.client.web.addresses import origin_of
 from quorumbook.client.web.requests import ApiError, Json, WebApi, connect
 from quorumbook.client.web.values import Amount, amount, whole
+from quorumbook.config import clocks
 from quorumbook.node.domain.commands import REGISTER_OWNER
 
 if TYPE_CHECKING:
@@ -39,7 +39,7 @@ async def create_api_key(
         raise ArgumentError("url", url, "a site's address, such as https://trade.example")
     if slot is not None and not whole("slot", slot):
         raise ArgumentError("slot", slot, "above 0, which is the slot of the trading page")
-    expires_at = (int(time.time()) + whole("days", days) * _DAY_SECONDS) * 1_000
+    expires_at = (int(clocks.time()) + whole("days", days) * _DAY_SECONDS) * 1_000
     terms = {"budget": amount("budget", budget), "expires_at": expires_at, "slot": slot or "new"}
     async with connect(origin) as http:  # It keeps the login's cookie.
         api = WebApi(http, None)

@@ -2,7 +2,6 @@
 
 import asyncio
 import hmac
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from ssl import SSLCertVerificationError
@@ -14,6 +13,7 @@ import msgspec
 
 from quorumbook.client.tracing import current_traceparent
 from quorumbook.client.web.api_errors import ApiError, Json, closed_error, error_of
+from quorumbook.config import clocks
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.messages import shown
 from quorumbook.config.outgoing.proxies import usable_proxy_of
@@ -56,7 +56,7 @@ def signed_headers(
     """Return the headers with which a key sends a request now."""
     if key is None:
         return {}
-    stamp = str(time.time_ns() // 1_000_000)
+    stamp = str(clocks.time_ns() // 1_000_000)
     # A signature runs once, and only their idempotency keys tell equal writes apart.
     first_line = f"{idempotency_key}\n" if idempotency_key else ""
     signature = key.sign(f"{first_line}{stamp}{method}{target}".encode() + body)
@@ -177,7 +177,7 @@ class WebApi:
         given = {name: value for name, value in (query or {}).items() if value}
         target = f"{path}?{urlencode(given)}" if given else path
         content = b"" if body is None else msgspec.json.encode(body)
-        deadline = time.monotonic() + self.retry_seconds
+        deadline = clocks.monotonic() + self.retry_seconds
         unknown = self.earlier_unknown(idempotency_key)
         while True:
             try:
@@ -188,7 +188,7 @@ class WebApi:
                     unknown = error
                     self.note_unknown(error, idempotency_key)
                 pause = max(error.wait_seconds, PAUSE_SECONDS)
-                if error.status == "rejected" or time.monotonic() + pause > deadline:
+                if error.status == "rejected" or clocks.monotonic() + pause > deadline:
                     # Only the engine's rejection shows that an earlier attempt did nothing either.
                     raise (error if error.is_from_engine else unknown or error) from None
                 await asyncio.sleep(pause)

@@ -1,9 +1,9 @@
 """The wallets that have logged in with a signature of their own key."""
 
-import time
 from collections.abc import Sequence
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.config import clocks
 
 
 def create_tables(transaction: Transaction) -> None:
@@ -18,7 +18,7 @@ def note(transaction: Transaction, address: bytes) -> None:
     transaction.execute(
         "INSERT INTO web_key_wallets VALUES (?, ?) "
         "ON CONFLICT (address) DO UPDATE SET noted_at = excluded.noted_at",
-        (address, time.time_ns() // 10**6),
+        (address, clocks.time_ns() // 10**6),
     )
 
 

@@ -3,11 +3,11 @@
 They decide no payout and are soon replaced, so backups leave them out.
 """
 
-import time
 from collections.abc import Sequence
 from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.config import clocks
 
 _KEPT_NS: Final = 3_600 * 10**9
 ScoreStatus = Literal["playing", "suspended", "finished"]
@@ -45,12 +45,12 @@ def read_scores(transaction: Transaction) -> list[LiveScore]:
     """Return the scores that were read in the last hour."""
     names = ", ".join(LiveScore._fields)
     query = f"SELECT {names} FROM web_live_scores WHERE read_ns >= ? ORDER BY event"  # noqa: S608 - names from the program
-    return [LiveScore(*row) for row in transaction.rows(query, (time.time_ns() - _KEPT_NS,))]
+    return [LiveScore(*row) for row in transaction.rows(query, (clocks.time_ns() - _KEPT_NS,))]
 
 
 def write_scores(transaction: Transaction, scores: Sequence[LiveScore]) -> None:
     """Replace some scores and delete old ones, if a web process has made the table."""
     if transaction.has_table("web_live_scores"):
         transaction.upsert("web_live_scores", LiveScore._fields, scores, key=("event",))
-        oldest_ns = time.time_ns() - _KEPT_NS
+        oldest_ns = clocks.time_ns() - _KEPT_NS
         transaction.execute("DELETE FROM web_live_scores WHERE read_ns < ?", (oldest_ns,))

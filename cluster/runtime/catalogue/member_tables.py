@@ -4,12 +4,12 @@ They have migrations of their own, so an older program can still use the other t
 addresses, because a restored exchange may give an account's number to somebody else.
 """
 
-import time
 from collections.abc import Sequence
 from typing import Final, Literal
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.paging import in_lists
+from quorumbook.config import clocks
 
 LOCK: Final = "web_members"
 """The name of the lock that orders the writes to these tables."""
@@ -59,7 +59,7 @@ def state_of(transaction: Transaction, address: bytes) -> MemberState:
 
 def set_state(transaction: Transaction, address: bytes, state: MemberState) -> None:
     """Change that. "active" is stored too, so that a backup's older ban never wins."""
-    columns, row = ("address", "state", "changed_ns"), (address, state, time.time_ns())
+    columns, row = ("address", "state", "changed_ns"), (address, state, clocks.time_ns())
     transaction.upsert("web_member_states", columns, [row], key=("address",))
 
 

@@ -1,6 +1,5 @@
 """The one list of migrations of the web's tables."""
 
-import time
 from typing import Final
 
 from quorumbook.client.history.database import Database, DatabaseError, Transaction
@@ -22,6 +21,7 @@ from quorumbook.cluster.runtime.catalogue import (
     reward_tables,
     season_boundaries,
 )
+from quorumbook.config import clocks
 
 FIRST: Final = "web"
 """The group with logins, API keys and the catalogue."""
@@ -63,7 +63,7 @@ def _add_identities(transaction: Transaction) -> None:
         ("web_logins", "ended_at BIGINT NOT NULL DEFAULT 0"),
     ):
         transaction.execute(f"ALTER TABLE {table} ADD COLUMN {column}")
-    now_ms = time.time_ns() // 1_000_000
+    now_ms = clocks.time_ns() // 1_000_000
     transaction.execute("UPDATE web_logins SET ended_at = ? WHERE expires_at = 0", (now_ms,))
 
 

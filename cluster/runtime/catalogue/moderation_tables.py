@@ -4,13 +4,13 @@ The tables have migrations of their own, so an older program can still use the o
 """
 
 import secrets
-import time
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, Literal, NamedTuple
 
 import msgspec
 
 from quorumbook.client.history.database import Transaction
+from quorumbook.config import clocks
 from quorumbook.config.json_text import decode_json
 
 LOCK: Final = "web_moderation"
@@ -88,7 +88,7 @@ def all_moderators(transaction: Transaction) -> dict[bytes, Role]:
 
 def set_role(transaction: Transaction, address: bytes, role: Role) -> None:
     """Change a role. "member" is stored too, so that a backup's older role never wins."""
-    row = (address, role, time.time_ns())
+    row = (address, role, clocks.time_ns())
     transaction.upsert("web_moderators", ("address", "role", "changed_ns"), [row], key=("address",))
 
 
@@ -109,7 +109,7 @@ def add_request(
     request_id = request_id or secrets.token_hex(16)
     transaction.lock(LOCK)
     ((last_ns,),) = transaction.rows("SELECT max(asked_ns) FROM web_moderation_requests")
-    asked_ns = max(time.time_ns(), (last_ns or 0) + 1)  # The clocks of web processes differ.
+    asked_ns = max(clocks.time_ns(), (last_ns or 0) + 1)  # The clocks of web processes differ.
     transaction.execute(
         "INSERT INTO web_moderation_requests VALUES (?, ?, ?, ?, ?, ?, '', ?, '{}') "
         "ON CONFLICT DO NOTHING",

@@ -1,9 +1,7 @@
 """The tables of the web processes, in the database that the history is in, too."""
 
 import asyncio
-import time
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 from typing import Final
 
 from quorumbook.client.history.database import (
@@ -14,6 +12,8 @@ from quorumbook.client.history.database import (
     WaitLimits,
 )
 from quorumbook.cluster.runtime.catalogue import migrations
+from quorumbook.config import clocks
+from quorumbook.config.executors import new_executor
 
 LIMITS: Final = WaitLimits(connect=3.0, lock=5.0, statement=5.0, idle=10.0)
 WAIT_SECONDS: Final = 8.0
@@ -23,7 +23,7 @@ _THREADS: Final = 4
 
 def now_ms() -> int:
     """Return the time in the unit of keys and logins."""
-    return time.time_ns() // 1_000_000
+    return clocks.time_ns() // 1_000_000
 
 
 class Store:
@@ -35,7 +35,7 @@ class Store:
         self.failure = ""
         """Why the last regular check of the database failed. Until one succeeds, nobody waits."""
         self._had_tables = False
-        self._threads = ThreadPoolExecutor(_THREADS, "store")
+        self._threads = new_executor(_THREADS, "store")
 
     def migrate(self) -> None:
         """Make the tables, or bring them up to date. Raises DatabaseError."""

@@ -1,7 +1,6 @@
 """The catalogue's tables, for web processes, the command line and a markets file's programs."""
 
 import re
-import time
 from collections.abc import Collection, Iterator, Mapping
 from enum import Enum
 from functools import lru_cache
@@ -13,6 +12,7 @@ from blake3 import blake3
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.parsing.titles import check_title
+from quorumbook.config import clocks
 from quorumbook.config.json_text import decode_json, encode_json
 from quorumbook.node.domain.terms import MarketState
 
@@ -216,7 +216,7 @@ def write_entry(
         entry["changes"] = _changes(before, entry, name)
     row: dict[str, object] = {"kind": kind.value, "number": number, **entry}
     row["subject"] = before.get("subject", "") if subjects is None else subjects.of(kind, number)
-    row["changed_at"] = time.time_ns()
+    row["changed_at"] = clocks.time_ns()
     # An entry without a subject is adopted by the age of its oldest text.
     kept = {"changed_at": "web_catalogue.changed_at"} if before and not row["subject"] else {}
     transaction.upsert(
@@ -232,7 +232,7 @@ def _changes(before: Entry, after: Entry, name: str) -> str:
     """
     changes = decode_json(before.get("changes") or "{}")
     # Orders name the last edit that they have seen, so its time must rise even if the clock falls.
-    now_ns = max([time.time_ns(), *(one["at_ns"] + 10**6 for one in changes.values())])
+    now_ns = max([clocks.time_ns(), *(one["at_ns"] + 10**6 for one in changes.values())])
     for field in _BINDING:
         usual = name if field == "title" else ""
         old, new = before.get(field) or usual, after[field] or usual

@@ -1,7 +1,6 @@
 """Takes the events of one connection, and writes those that are complete."""
 
 import asyncio
-import time
 from collections.abc import Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
@@ -14,6 +13,7 @@ from quorumbook.client.transport.connection import Connection
 from quorumbook.cluster.services.history.event_stream import EventStream
 from quorumbook.cluster.services.history.progress import Progress
 from quorumbook.cluster.services.history.writer import HistoryWriter
+from quorumbook.config import clocks
 from quorumbook.node.domain.events import CONVERTED, OUTCOMES_MERGED
 from quorumbook.node.protocol.event_routes import behind_position, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, STATUS, VENUE
@@ -116,7 +116,7 @@ class Following:
             async with asyncio.timeout(CONFIRM_SECONDS):
                 await self._news.wait()
         self._news.clear()
-        began = time.monotonic()
+        began = clocks.monotonic()
         applied = await self._ask_applied()
         if self._claim.lost:
             raise DatabaseUnavailableError(f"the claim to record has ended: {self._claim.lost}")
@@ -138,7 +138,7 @@ class Following:
         pause, self._last_turn = BUSY_PAUSE_SECONDS if is_busy else PAUSE_SECONDS, began
         # After a full transaction, a pause could not make the next one any larger.
         if all(len(frames) < WRITE_BYTES for frames in new.values()):
-            await asyncio.sleep(max(0.0, pause - (time.monotonic() - began)))
+            await asyncio.sleep(max(0.0, pause - (clocks.monotonic() - began)))
 
     def _newest(self) -> int:
         """Return the log index of the last event that has come."""
@@ -187,14 +187,14 @@ class Following:
 
     def _confirmation(self) -> int:
         """Return when a node last confirmed that all market data has come; 0 if it is not due."""
-        stream, now = self._streams[MARKET_DATA], time.monotonic()
+        stream, now = self._streams[MARKET_DATA], clocks.monotonic()
         if not stream.is_live or not stream.is_empty or now - self._confirmed_at < CONFIRM_SECONDS:
             return 0
         venue = self._streams[VENUE]
         if not venue.is_live or not venue.is_empty:
             return 0  # Exports take this feed's position for the end of the log at that time.
         self._confirmed_at = now
-        return time.time_ns() - int(stream.freshness.age_seconds * 1e9)
+        return clocks.time_ns() - int(stream.freshness.age_seconds * 1e9)
 
     async def _write(self, ready: dict[int, bytes]) -> int:
         """Begin a transaction if there is news, and return the number of its events."""
@@ -222,7 +222,7 @@ class Following:
         progress.transactions += 1
         progress.trouble = ""
         if events:
-            progress.delay_seconds = max(0.0, (time.time_ns() - newest_ns) / 1e9)
+            progress.delay_seconds = max(0.0, (clocks.time_ns() - newest_ns) / 1e9)
         progress.advance(self._newest(), whole)
 
     async def _await_writing(self) -> None:

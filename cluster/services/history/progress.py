@@ -1,6 +1,6 @@
 """How far a recorder or a publisher is, for its metrics."""
 
-import time
+from quorumbook.config import clocks
 
 
 class Progress:
@@ -22,7 +22,7 @@ class Progress:
         """Why this process neither records nor stands by; "" if it does."""
         self.has_gap = False
         """Whether the nodes have deleted events that the database lacks."""
-        self._behind_since: float | None = time.monotonic()
+        self._behind_since: float | None = clocks.monotonic()
         self._awaited_index = 0
         """Where the exchange was at that time."""
 
@@ -34,19 +34,19 @@ class Progress:
             self._behind_since = None
         elif self._behind_since is None or recorded_index >= self._awaited_index:
             # While others trade, the exchange is always a little ahead.
-            self._behind_since, self._awaited_index = time.monotonic(), self.applied_index
+            self._behind_since, self._awaited_index = clocks.monotonic(), self.applied_index
 
     def fail(self, part: str, reason: str = "") -> None:
         """Count a failure of the database or the exchange; until it works again, we are behind."""
         self.failures[part] += 1
         self.trouble = reason or f"the {part} has failed"
         if self._behind_since is None:
-            self._behind_since = time.monotonic()
+            self._behind_since = clocks.monotonic()
 
     @property
     def lag_seconds(self) -> float:
         """For how long the exchange has had something that the database lacks."""
-        return 0.0 if self._behind_since is None else time.monotonic() - self._behind_since
+        return 0.0 if self._behind_since is None else clocks.monotonic() - self._behind_since
 
 
 class PublisherProgress:
@@ -59,7 +59,7 @@ class PublisherProgress:
         self.trouble = "starting"
         """Why this process does not publish; "" if it does."""
         self.has_worked = False
-        self._failing_since: float | None = time.monotonic()
+        self._failing_since: float | None = clocks.monotonic()
         self._waiting: dict[str, int] = {}
         """By feed, the time of the oldest event that was recorded and not published."""
 
@@ -76,7 +76,7 @@ class PublisherProgress:
         self.failures += 1
         self.trouble = reason
         if self._failing_since is None:
-            self._failing_since = time.monotonic()
+            self._failing_since = clocks.monotonic()
 
     def succeed(self) -> None:
         """Note that all feeds work."""
@@ -89,6 +89,6 @@ class PublisherProgress:
         During a failure nobody knows what waits, so it is at least as long as the failure.
         """
         oldest_ns = min([*self._waiting.values()], default=0)
-        age = (time.time_ns() - oldest_ns) / 1e9 if oldest_ns else 0.0
+        age = (clocks.time_ns() - oldest_ns) / 1e9 if oldest_ns else 0.0
         since = self._failing_since
-        return max(age, 0.0 if since is None else time.monotonic() - since)
+        return max(age, 0.0 if since is None else clocks.monotonic() - since)

@@ -7,7 +7,7 @@ where its events begin, so that none is ever recorded twice, out of order or not
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future
 from contextlib import ExitStack
 from functools import partial
 from itertools import islice
@@ -53,6 +53,7 @@ from quorumbook.cluster.services.history.totals import (
     catch_up_totals,
     mark_totaled,
 )
+from quorumbook.config.executors import new_executor
 from quorumbook.node.domain.terms import NET, SELL_NO, SELL_YES
 from quorumbook.node.protocol.event_routes import event_count, last_frame_offset
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
@@ -121,7 +122,7 @@ class HistoryWriter:
         self._counted: Counted = set()
         self._loading: Transaction | None = None
         self._end_of_decoding = ExitStack()
-        self._thread = ThreadPoolExecutor(1, "history writer")
+        self._thread = new_executor(1, "history writer")
         self._writing: Future[None] | None = None
         self._knows_all = False
         """Whether all balances and positions are in memory: what is not there does not exist."""

@@ -4,7 +4,6 @@ import asyncio
 import gc
 import signal
 import socket
-import time
 from collections.abc import Callable
 from pathlib import Path
 from types import FrameType
@@ -35,6 +34,7 @@ from quorumbook.cluster.services.web.app import cancel_requests, fast_endpoints,
 from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.cluster.services.web.transport.fairness.metering import metered_task
 from quorumbook.cluster.services.web.transport.tracing import RequestTracer
+from quorumbook.config import clocks
 from quorumbook.node.watchdog import watching_loop
 
 PAGES: Final = Path(__file__).parents[2] / "web/page/dist"
@@ -69,12 +69,12 @@ class _Server(uvicorn.Server):
             self._drains_until = 0.0
         elif services.settings.proxies and not self.should_exit:
             services.is_draining = True
-            self._drains_until = time.monotonic() + services.settings.drain_seconds
+            self._drains_until = clocks.monotonic() + services.settings.drain_seconds
         super().handle_exit(sig, frame)
 
     async def on_tick(self, counter: int) -> bool:
         """Return whether to stop serving."""
-        return await super().on_tick(counter) and time.monotonic() >= self._drains_until
+        return await super().on_tick(counter) and clocks.monotonic() >= self._drains_until
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
         await asyncio.gather(super().shutdown(sockets), self._hub.shut_down(_END_SECONDS / 2))

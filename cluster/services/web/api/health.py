@@ -1,7 +1,6 @@
 """What a web process tells load balancers and Prometheus about itself."""
 
 import ipaddress
-import time
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Final
@@ -24,6 +23,7 @@ from quorumbook.cluster.runtime.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.services.web.api.services import Services
 from quorumbook.cluster.services.web.api.serving.http_protocol import WebProtocol
 from quorumbook.cluster.services.web.transport.metrics_text import metrics_text
+from quorumbook.config import clocks
 from quorumbook.node.telemetry.histogram import cumulative
 
 PREFIX: Final = "quorumbook_web"
@@ -74,7 +74,7 @@ class WebMetrics(Collector):
             (
                 "permissions_age_seconds",
                 "Time since API keys and logins were compared with the database",
-                max(0.0, time.time() - services.permissions.compared_at / 1_000),
+                max(0.0, clocks.time() - services.permissions.compared_at / 1_000),
             ),
             (
                 "clock_offset_seconds",

@@ -1,7 +1,6 @@
 """The parts of a web process, for the operations of its API."""
 
 import asyncio
-import time
 from collections import Counter, defaultdict
 from collections.abc import Callable, Coroutine, Iterable, Mapping
 from contextlib import suppress
@@ -77,6 +76,7 @@ from quorumbook.cluster.services.web.users.parlay_house import House
 from quorumbook.cluster.services.web.users.play import Play
 from quorumbook.cluster.services.web.users.retries import Retries, follow_orders
 from quorumbook.cluster.services.web.users.rewards import Rewards
+from quorumbook.config import clocks
 from quorumbook.node.telemetry.histogram import Histogram
 
 VAULT_SECONDS: Final = 10.0
@@ -102,7 +102,9 @@ class Counters:
         """Count the answer to the running request, with its duration."""
         self.requests[path, status] += 1
         if current_step.meter is not None:
-            self.durations[method, path].observe(time.monotonic_ns() - current_step.meter.began_ns)
+            self.durations[method, path].observe(
+                clocks.monotonic_ns() - current_step.meter.began_ns
+            )
 
 
 class Services:
@@ -122,7 +124,7 @@ class Services:
         self.broker: Final = bytes(self._broker.verify_key)
         """The public key that owners approve."""
         self.key: Final[ServerKey] = read_server_key(Path(settings.server_key))
-        clock = time.monotonic
+        clock = clocks.monotonic
         self.store: Final = FairStore(open_database(settings.database, limits=STORE_LIMITS))
         self.permissions: Final = open_permissions(self.store, settings)
         self.overload: Final = Overload(clock)
@@ -300,7 +302,7 @@ class Services:
 
     async def vault(self) -> VaultRecord | None:
         """Return the vault that the exchange is bound to, as of a moment ago; None without one."""
-        now = time.monotonic()
+        now = clocks.monotonic()
         if now - self._vault_read_at > VAULT_SECONDS:
             self._vault = await self.exchange.client.vault.state()
             self._vault_read_at = now

@@ -1,7 +1,6 @@
 """Reads what settlers and claimer have spent on gas, and keeps it for the daily report."""
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from functools import partial
@@ -13,7 +12,7 @@ from quorumbook.client.history.database import DatabaseError
 from quorumbook.cluster.runtime.catalogue.gas_days import GasCounter, add_gas
 from quorumbook.cluster.runtime.catalogue.reward_terms import day_of
 from quorumbook.cluster.runtime.catalogue.store import Store
-from quorumbook.config import Endpoint
+from quorumbook.config import Endpoint, clocks
 from quorumbook.config.outgoing.blocking import fetch_internal
 
 EVERY_SECONDS: Final = 60.0
@@ -38,7 +37,7 @@ async def keep_recording_gas(
             counter = await asyncio.to_thread(read_counter, payer)
             if counter is not None and counter != recorded.get(payer):
                 with suppress(DatabaseError):
-                    day_ns = day_of(time.time_ns())
+                    day_ns = day_of(clocks.time_ns())
                     await store.write(partial(add_gas, counter=counter, day_ns=day_ns))
                     recorded[payer] = counter
         await asyncio.sleep(EVERY_SECONDS)
@@ -55,6 +54,6 @@ def read_counter(payer: Endpoint) -> GasCounter | None:
         (spent,) = (sample for sample in samples if sample.name.endswith("_gas_spent_eth_total"))
     except OSError, ValueError:
         return None
-    if not (0 <= spent.value * 10**9 <= _GWEI_MAX and 0 < started.value < 2 * time.time()):
+    if not (0 <= spent.value * 10**9 <= _GWEI_MAX and 0 < started.value < 2 * clocks.time()):
         return None
     return GasCounter(str(payer), round(started.value * 1_000), round(spent.value * 10**9))

@@ -6,7 +6,6 @@ so its trace has only the stages that this process has seen.
 
 import random
 import secrets
-import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -17,6 +16,7 @@ import structlog
 from quorumbook.client.tracing import sampled_span
 from quorumbook.cluster.services.web.transport.fairness.metering import Meter
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, Wait, without_overlaps
+from quorumbook.config import clocks
 from quorumbook.config.schema import Tracing
 from quorumbook.node.telemetry.otlp import INTERNAL, SERVER, SPAN_ID_SIZE, TRACE_ID_SIZE, Span
 from quorumbook.node.telemetry.trace_exporter import TraceExporter
@@ -55,7 +55,7 @@ class RequestSpan:
     route: str
     is_of_orders: bool
     account: int = 0
-    began_ns: int = field(default_factory=time.monotonic_ns)
+    began_ns: int = field(default_factory=clocks.monotonic_ns)
     """When the whole request was there. A client that sends slowly makes no order slow."""
     ids: tuple[bytes, bytes, bytes] | None = None
     """The trace, the span and its parent, once it is certain that the request is traced."""
@@ -85,7 +85,7 @@ class _Budget:
         self._accounts: list[int] = []
 
     def take(self, account: int) -> bool:
-        if (second := int(time.monotonic())) != self._second:
+        if (second := int(clocks.monotonic())) != self._second:
             self._second, self._accounts = second, []
         if len(self._accounts) >= self._most:
             return False
@@ -122,7 +122,7 @@ class RequestTracer:
 
     def end(self, span: RequestSpan, meter: Meter, status: int) -> None:
         """Count, log and export a request that has its answer with this HTTP status."""
-        ended_ns = time.monotonic_ns()
+        ended_ns = clocks.monotonic_ns()
         # Strangers and floods must neither raise the alert nor hide its cause.
         is_traders = span.has_failed or (span.account != 0 and status != _TOO_MANY_REQUESTS)
         counts = span.is_of_orders and is_traders
@@ -133,7 +133,7 @@ class RequestTracer:
         if counts:
             self._explain(span, stages, status)
         if self._exporter is not None and span.ids is not None and stages:
-            self._exporter.put(_Trace(span, stages, status, time.time_ns() - ended_ns))
+            self._exporter.put(_Trace(span, stages, status, clocks.time_ns() - ended_ns))
 
     def _explain(self, span: RequestSpan, stages: Sequence[Wait], status: int) -> None:
         """Log the request if it was slow or has failed, and then have it traced, too."""

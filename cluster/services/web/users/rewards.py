@@ -3,7 +3,6 @@
 import asyncio
 import hmac
 import re
-import time
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Final, NamedTuple
@@ -12,6 +11,7 @@ from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.runtime.catalogue import reward_terms
 from quorumbook.cluster.runtime.catalogue.reward_terms import Pool, ReferralTerms, Settings
 from quorumbook.cluster.runtime.catalogue.store import Store
+from quorumbook.config import clocks
 
 REFRESH_SECONDS: Final = 5.0
 _CODE: Final = re.compile(r"(?:^|[?&]ref=)(([0-9]{1,10})-[0-9a-f]{8})(?:[&#]|$)")
@@ -28,7 +28,7 @@ class Terms(NamedTuple):
 
 def read_terms(transaction: Transaction) -> Terms:
     """Return the terms that apply now."""
-    settings, now_ns = reward_terms.read_settings(transaction), time.time_ns()
+    settings, now_ns = reward_terms.read_settings(transaction), clocks.time_ns()
     if settings is None:
         return Terms()
     return Terms(

@@ -5,7 +5,6 @@ is not given, as in the exchange's commands: released programs rely on that. The
 judges all other terms, so their codes are the same everywhere.
 """
 
-import time
 from typing import Final, NamedTuple
 
 import msgspec
@@ -13,6 +12,7 @@ import msgspec
 from quorumbook.client import NewOrder
 from quorumbook.client.record_types.records import MarketRecord, RulesRecord
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
+from quorumbook.config import clocks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Intent, MarketState, OrderFlag, SelfTrade, TimeInForce
 from quorumbook.node.domain.units import MAX_LOTS, MAX_SUPPLY, NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -58,7 +58,7 @@ class OrderTerms(msgspec.Struct, frozen=True, gc=False):
 
     def lateness(self) -> Problem | None:
         """Return why it is too late to send the order. A retry still gets its first answer."""
-        if self.expiration is None or time.time() < self.expiration.seconds:
+        if self.expiration is None or clocks.time() < self.expiration.seconds:
             return None
         return invalid(self.expiration.field, "invalid expiration: the order has expired")
 
@@ -162,7 +162,7 @@ def _has_valid_expiry(order: Order) -> bool:
     if not order.expiry_ns:
         return order.time_in_force != TimeInForce.GTD
     may_expire = order.time_in_force in {TimeInForce.GTD, TimeInForce.POST_ONLY}
-    return may_expire and order.expiry_ns > time.time_ns()
+    return may_expire and order.expiry_ns > clocks.time_ns()
 
 
 def _is_on_grid(price: int, market: MarketRecord, rules: RulesRecord | None) -> bool:

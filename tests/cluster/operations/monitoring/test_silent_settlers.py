@@ -27,7 +27,7 @@ def test_settlers_count_as_silent_two_days_after_the_vault_was_bound(
 
             for hours, is_silent in ((47, False), (49, True)):
                 clock = SimpleNamespace(time_ns=lambda hours=hours: bound_ns + hours * HOUR_NS)
-                monkeypatch.setattr(pauses, "time", clock)
+                monkeypatch.setattr(pauses, "clocks", clock)
                 assert watched.are_settlers_silent == is_silent
 
     asyncio.run(body())

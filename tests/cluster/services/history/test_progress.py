@@ -9,7 +9,7 @@ from quorumbook.cluster.services.history.progress import Progress
 def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     """Replace the time by the last element of a list."""
     times = [0.0]
-    monkeypatch.setattr(f"{Progress.__module__}.time.monotonic", lambda: times[-1])
+    monkeypatch.setattr("time.monotonic", lambda: times[-1])
     return times
 
 

@@ -159,7 +159,7 @@ def test_equal_calls_of_one_millisecond_each_act_once(venue: Venue) -> None:
                 await web.place(market, "buy", "yes", "0.01", 10, idempotency_key="retried")
             return [order.order_id for order in placed]
 
-    with patch("quorumbook.client.web.requests.time", clock):
+    with patch("quorumbook.client.web.requests.clocks", clock):
         assert len(set(asyncio.run(scenario()))) == 40
     assert client("DELETE", "/v1/orders").json["cancelled"] == 46
 

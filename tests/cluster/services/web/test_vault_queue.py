@@ -18,7 +18,7 @@ def test_polls_cause_no_update_and_an_owner_who_claims_waits_for_a_new_one(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(vault_queue, "EVERY_SECONDS", 0)
-    monkeypatch.setattr(vault_queue, "time", SimpleNamespace(monotonic=lambda: 0.0))
+    monkeypatch.setattr(vault_queue, "clocks", SimpleNamespace(monotonic=lambda: 0.0))
 
     async def main() -> None:
         outcomes: asyncio.Queue[Exception | None] = asyncio.Queue()

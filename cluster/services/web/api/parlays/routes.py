@@ -1,6 +1,5 @@
 """Operations on parlays."""
 
-import time
 from contextlib import suppress
 from functools import partial
 from typing import Annotated, Final
@@ -44,6 +43,7 @@ from quorumbook.cluster.services.web.transport.http.problems import not_found
 from quorumbook.cluster.services.web.users.retries import PastOrder
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, money_text, price_text
 from quorumbook.cluster.services.web.views.order_views import Outcome, read_units
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import Intent, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -63,7 +63,7 @@ async def list_parlay_legs(call: Call) -> views.LegsOnOffer:
 
     A parlay's price is the product of its legs' prices, rounded up to four decimals.
     """
-    (terms, legs), now_ns = await call.services.house.offer(), time.time_ns()
+    (terms, legs), now_ns = await call.services.house.offer(), clocks.time_ns()
     most = terms.bet_payout if terms and now_ns < terms.expires_ns and terms.places else 0
     found = [
         one
@@ -181,10 +181,10 @@ async def get_placed_parlay(call: Call, query: PlacedQuery) -> views.ParlayTrade
 
 async def _quote(call: Call, legs: list[prices.Leg], stake: int, *, to_send: bool) -> prices.Bet:
     offer = await call.services.house.offer()
-    bet = prices.quote_bet(offer, legs, stake, time.time_ns())  # A wrong slip asks no node.
+    bet = prices.quote_bet(offer, legs, stake, clocks.time_ns())  # A wrong slip asks no node.
     held = await parlays_of_owner(call, to_send=to_send) if call.caller.account else []
     sums = prices.Held(sum(one.lots for one in held) * PRICE_SCALE, len(held))
-    prices.check_bet(offer, bet, time.time_ns(), sums)
+    prices.check_bet(offer, bet, clocks.time_ns(), sums)
     return bet
 
 

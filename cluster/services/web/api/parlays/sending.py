@@ -5,7 +5,6 @@ a retry in the account's events, and the exchange rejects one that is sent all t
 """
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -35,6 +34,7 @@ from quorumbook.cluster.services.web.users.retries import (
 from quorumbook.cluster.services.web.views.about import MS
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text
 from quorumbook.cluster.services.web.views.order_views import Money, total_of
+from quorumbook.config import clocks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import PARLAY_OFFER_NS
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
@@ -126,7 +126,7 @@ async def earlier_trade(call: Call, key: str, since_ns: int) -> ParlayTrade:
 
 def _deadline(call: Call) -> int:
     """Return the time after which the exchange rejects the order, because its sender gives up."""
-    latest_ns = time.time_ns() + _SENDING_NS
+    latest_ns = clocks.time_ns() + _SENDING_NS
     if call.caller.csrf_token and b"x-not-after" in call.headers:
         return min(latest_ns, int(call.headers[b"x-not-after"]) * MS + _LATE_NS)
     return latest_ns

@@ -1,6 +1,5 @@
 """Parlays as the API reads and writes them."""
 
-import time
 from contextlib import suppress
 from typing import Annotated, Final
 
@@ -32,6 +31,7 @@ from quorumbook.cluster.services.web.views.amounts import (
 from quorumbook.cluster.services.web.views.choices import one_of
 from quorumbook.cluster.services.web.views.held_legs import HeldLeg, held_leg
 from quorumbook.cluster.services.web.views.order_views import Number, Outcome, read_units
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import LegResult, ParlayState
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -169,7 +169,7 @@ def house_bid(offer: Offer, parlay: ParlayRecord) -> int:
         Leg(one.market, one.is_yes, _FINAL_VALUES.get(one.result, one.price), bool(one.result))
         for one in parlay.legs
     ]
-    return cash_out_price(offer, legs, time.time_ns())
+    return cash_out_price(offer, legs, clocks.time_ns())
 
 
 def open_parlay(offer: Offer, one: ParlayRecord) -> Parlay:

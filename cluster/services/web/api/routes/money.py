@@ -4,7 +4,6 @@ A wallet sends the transactions. A withdrawal needs its approval, or a key that 
 """
 
 import secrets
-import time
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -32,6 +31,7 @@ from quorumbook.cluster.services.web.users.login.exchange_orders import signer_o
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.services.web.views.choices import one_of
 from quorumbook.cluster.services.web.views.order_views import read_units
+from quorumbook.config import clocks
 from quorumbook.node.domain.rights import Rights
 from quorumbook.node.wallet.registration import Registration, SigningDomain
 from quorumbook.node.wallet.signature import V_FIRST
@@ -295,7 +295,7 @@ async def list_withdrawals(call: Call) -> Withdrawals:
     queue = await _at_vault(call)
     unsettled, chain = call.services.exchange.withdrawals, call.services.chain
     least = chain.settings.least_claimed if chain else None
-    now = time.time()
+    now = clocks.time()
 
     def view(name: str, amount: int, state: str, payable_at: int | None = None) -> Withdrawal:
         is_late = payable_at is not None and payable_at + LATE_SECONDS < now

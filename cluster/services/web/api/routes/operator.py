@@ -1,7 +1,6 @@
 """Operations for the operator's page. They only read: the exchange is operated by commands."""
 
 import asyncio
-import time
 from contextlib import suppress
 from typing import Annotated, Final, Literal, get_args
 
@@ -29,7 +28,7 @@ from quorumbook.cluster.services.web.exchange.node_metrics import (
 )
 from quorumbook.cluster.services.web.exchange.venue.program_addresses import nodes_and_settlers
 from quorumbook.cluster.services.web.views.choices import one_of
-from quorumbook.config import Endpoint
+from quorumbook.config import Endpoint, clocks
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import MarketState, PauseLevel, PauseScope, Scope
 
@@ -129,7 +128,7 @@ async def get_overview(call: Call) -> Overview:
     )
     leader = next((one for one in nodes if one and one.status.role == "leader"), None)
     newest = max((one.status.last_index for one in nodes if one), default=0)
-    latency, seconds = services.latency.of(leader, time.monotonic()) if leader else ({}, None)
+    latency, seconds = services.latency.of(leader, clocks.monotonic()) if leader else ({}, None)
     return Overview(
         is_up=leader is not None and leader.status.ready,
         commands_per_second=leader.commands_per_second if leader else 0,
@@ -152,7 +151,7 @@ async def _findings(services: Services, said: _Said, settlers: list[Endpoint]) -
     found = await settler_findings(settlers) if has_settlers else []
     waiting = [one for one in said.batches if one.state == "sealed"]
     if oldest := min(waiting, key=lambda one: one.number, default=None):
-        found += batch_findings(oldest.number, (time.time() - oldest.time / 1_000) / 60)
+        found += batch_findings(oldest.number, (clocks.time() - oldest.time / 1_000) / 60)
     return [*found, *([EXCHANGE_SILENT] if is_silent else []), *web_findings(checks_of(services))]
 
 

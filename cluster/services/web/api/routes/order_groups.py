@@ -1,6 +1,5 @@
 """Operations on order groups, which limit how much some orders fill within 15 seconds."""
 
-import time
 from collections.abc import Awaitable, Callable
 from typing import Final, Literal
 
@@ -16,6 +15,7 @@ from quorumbook.cluster.services.web.transport.http.lists import Page
 from quorumbook.cluster.services.web.transport.http.problems import invalid
 from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, Amount, shares_text
 from quorumbook.cluster.services.web.views.order_views import Done, read_units
+from quorumbook.config import clocks
 from quorumbook.node.domain.commands import OWNER_IN_PERSON
 from quorumbook.node.domain.since import APPROVALS_RESET_OWN_GROUPS
 from quorumbook.node.domain.terms import OrderGroupState
@@ -122,5 +122,5 @@ def _shown(record: OrderGroupRecord) -> OrderGroup:
         record.number,
         "active" if record.state == OrderGroupState.ACTIVE else "triggered",
         shares_text(record.limit),
-        shares_text(record.filled(time.time_ns())),
+        shares_text(record.filled(clocks.time_ns())),
     )

@@ -1,6 +1,5 @@
 """Operations about the past: candles, and what an account has done."""
 
-import time
 from collections.abc import Collection
 from functools import partial
 from typing import Annotated, Final, Literal
@@ -34,6 +33,7 @@ from quorumbook.cluster.services.web.views.order_views import (
     liquidity_name,
 )
 from quorumbook.cluster.services.web.views.without_parlays import without_parlays
+from quorumbook.config import clocks
 
 operations: Final = Operations("History")
 CANDLES_MAX: Final = 5_000
@@ -177,7 +177,7 @@ async def get_candles(call: Call, query: MarketCandlesQuery) -> Candles:
     if not query.quotes:
         return Candles(market, query.interval, found)
     width, (since, until) = _WIDTHS[query.interval], _period(query)
-    starts = range(since - since % width, min(until, time.time_ns() // MS), width)
+    starts = range(since - since % width, min(until, clocks.time_ns() // MS), width)
     prices, next_from = await call.services.past.read(
         lambda one: read_best_prices(one, market, starts, is_start_given=query.since is not None)
     )
@@ -203,7 +203,7 @@ async def list_sparklines(call: Call, query: SparklinesQuery) -> Sparklines:
     markets = {int(one) for one in query.markets.split(",")}
     await call.services.history_lag.require_markets(markets)
     found = await call.services.past.ask(
-        lambda history: _sparklines(history, markets, time.time_ns())
+        lambda history: _sparklines(history, markets, clocks.time_ns())
     )
     return Sparklines(found)
 
@@ -256,7 +256,7 @@ async def _until_close(call: Call, market: int, query: MarketCandlesQuery) -> Ma
 
 def _period(query: CandlesQuery) -> tuple[int, int]:
     width = _WIDTHS[query.interval]
-    until = query.until if query.until is not None else time.time_ns() // MS
+    until = query.until if query.until is not None else clocks.time_ns() // MS
     since = query.since if query.since is not None else max(0, until - CANDLES_DEFAULT * width)
     if (until - since) // width > CANDLES_MAX:
         raise invalid("from", f"ask for up to {CANDLES_MAX} intervals at once")

@@ -1,6 +1,5 @@
 """Operations that everybody may call: events, markets, prices."""
 
-import time
 from bisect import bisect_left
 from collections.abc import Iterable
 from functools import partial
@@ -54,6 +53,7 @@ from quorumbook.cluster.services.web.views.market_views import (
     state_name,
 )
 from quorumbook.cluster.services.web.views.order_views import Number
+from quorumbook.config import clocks
 from quorumbook.node.domain.limits import Limit
 from quorumbook.node.domain.terms import FeeShape, MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -244,7 +244,7 @@ def _period_length(row: Row) -> int:
 
 def _in_play(rows: Iterable[Row]) -> list[Row]:
     """Return the open matches that have begun most recently."""
-    now_ns = time.time_ns()
+    now_ns = clocks.time_ns()
     begun = (row for row in rows if now_ns - _MATCH_NS < row.starts_ns <= now_ns)
     trading = (row for row in begun if row.stage == "open" and row.period is None)
     return nlargest(MATCHES_FIRST, trading, key=lambda row: row.starts_ns)
@@ -252,7 +252,7 @@ def _in_play(rows: Iterable[Row]) -> list[Row]:
 
 def _by_start(rows: list[Row]) -> list[Row]:
     """Return the matches in play, then the coming ones, and then all other events."""
-    oldest_ns = time.time_ns() - _LONGEST_MATCH_NS
+    oldest_ns = clocks.time_ns() - _LONGEST_MATCH_NS
     return sorted(rows, key=lambda row: (row.starts_ns < oldest_ns, row.starts_ns, row.number))
 
 

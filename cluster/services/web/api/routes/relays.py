@@ -3,7 +3,6 @@
 import asyncio
 import ipaddress
 import secrets
-import time
 from contextlib import suppress
 from typing import Annotated, Any, Final, Literal
 
@@ -37,6 +36,7 @@ from quorumbook.cluster.services.web.transport.http.problems import (
 )
 from quorumbook.cluster.services.web.views.amounts import MONEY_PLACES, Amount, money_text
 from quorumbook.cluster.services.web.views.order_views import read_units
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import AddressError, parse_address
 from quorumbook.node.wallet.signature import SIGNATURE_SIZE, V_FIRST
 
@@ -158,7 +158,7 @@ async def prepare_relay(call: Call, body: RelayPreparation) -> PreparedRelay:
     nonce = bytes.fromhex(body.nonce[2:]) if body.nonce else secrets.token_bytes(32)
     one = Authorization(body.to is None, owner, to, amount, ends, nonce)
     state = await chain.run(read_state(terms.token.address, vault.address, one))
-    if terms.time > max(state.time, time.time()) + _CLOCKS_DIFFER_SECONDS:
+    if terms.time > max(state.time, clocks.time()) + _CLOCKS_DIFFER_SECONDS:
         _log.warning("relayer_not_believed", reason="it names a time in the future")
         raise _unavailable(REFUSED)
     prepared = msgspec.json.encode(one).decode(), one.typed_data(terms.token)
@@ -217,7 +217,7 @@ async def _checked(
     if told and is_refused and (one.is_deposit or await _is_unsigned(call, one, signature)):
         return Progress("failed", told.obstacle)
     is_open = is_refused or (told and told.state in {"waiting", "sent"})
-    if (not is_open or time.time() > one.valid_before) and (
+    if (not is_open or clocks.time() > one.valid_before) and (
         outcome := await _outcome_on_chain(call, one, name)
     ):
         return outcome

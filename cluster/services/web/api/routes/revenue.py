@@ -1,7 +1,6 @@
 """The daily report, for the operator's page."""
 
 import asyncio
-import time
 from typing import Annotated, Final
 
 import msgspec
@@ -21,6 +20,7 @@ from quorumbook.cluster.services.web.users.support.report import (
     report_csv,
 )
 from quorumbook.cluster.services.web.views.amounts import money_text, shares_text, write_amount
+from quorumbook.config import clocks
 
 operations: Final = Operations("Operator")
 _Days = Annotated[int, Meta(ge=1, le=3_660)]
@@ -133,7 +133,7 @@ async def get_revenue_csv(call: Call, query: RevenueCsvQuery) -> RevenueFile:
 
 
 async def _report(call: Call, days: int, markets: int) -> Report:
-    services, now_ns = call.services, time.time_ns()
+    services, now_ns = call.services, clocks.time_ns()
     maker = await asyncio.to_thread(maker_wallet, services.settings)
     period = now_ns - (days - 1) * DAY_NS, now_ns + DAY_NS  # The nodes' clock may be ahead.
     await services.history_lag.require_totals()

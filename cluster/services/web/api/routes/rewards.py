@@ -1,6 +1,5 @@
 """Operations of liquidity rewards and referrals."""
 
-import time
 from datetime import date
 from typing import Annotated, Final
 
@@ -24,6 +23,7 @@ from quorumbook.cluster.services.web.transport.http.lists import Page
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.users.rewards import read_code, referral_code
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
+from quorumbook.config import clocks
 
 operations: Final = Operations("Rewards")
 _DAYS: Final = 31
@@ -115,7 +115,7 @@ class Referred(msgspec.Struct, frozen=True):
 async def get_reward_terms(call: Call) -> RewardTerms:
     """Get the pools of liquidity rewards, and the terms of referrals."""
     settings, pools, referrals, _ = call.services.rewards.terms
-    today = day_of(time.time_ns())
+    today = day_of(clocks.time_ns())
     return RewardTerms(
         [
             PoolView(number, money_text(p.daily), shares_text(p.min_lots), price_text(p.max_spread))
@@ -140,7 +140,7 @@ async def get_own_rewards(call: Call) -> OwnRewards:
         link = f"{origin_of(services.settings.url)}/?ref={code}"
 
     def read(transaction: Transaction) -> OwnRewards:
-        days = reward_earnings.sums_by_day(transaction, address, time.time_ns() - _DAYS * DAY_NS)
+        days = reward_earnings.sums_by_day(transaction, address, clocks.time_ns() - _DAYS * DAY_NS)
         earned, paid = map(money_text, reward_earnings.totals_of(transaction, address))
         views = [
             RewardDay(day_text(at), is_final, *(money_text(sums.get(one, 0)) for one in _KINDS))
@@ -158,8 +158,10 @@ async def list_own_market_rewards(call: Call, query: DayQuery) -> Page[MarketRew
     """List the wallet's liquidity rewards of one day, by market."""
     if call.services.rewards.terms.settings is None:
         return Page([])
-    day_ns = day_of(time.time_ns()) if query.day is None else (query.day - _FIRST_DAY).days * DAY_NS
-    if not 0 <= day_ns <= time.time_ns():
+    day_ns = (
+        day_of(clocks.time_ns()) if query.day is None else (query.day - _FIRST_DAY).days * DAY_NS
+    )
+    if not 0 <= day_ns <= clocks.time_ns():
         raise invalid("day", "give a day from 1970 until today")
     address = await owner_of(call)
     found = await call.services.store.read(
@@ -197,7 +199,7 @@ async def name_referrer(call: Call, body: Referrer) -> Referred:
     def link(transaction: Transaction) -> None:
         if reward_terms.referral_of(transaction, friend) is None and _has_traded(transaction, own):
             raise _refusal("late", "a referral link counts only before the first trade")
-        reward_terms.add_referral(transaction, friend, referrer, time.time_ns())
+        reward_terms.add_referral(transaction, friend, referrer, clocks.time_ns())
         found = reward_terms.referral_of(transaction, friend)
         if found is None or found.referrer != referrer.hex():
             raise _refusal("taken", "this account has another referrer")

@@ -1,7 +1,6 @@
 """Operations about who is logged in, and about API keys."""
 
 import secrets
-import time
 from functools import partial
 from typing import Annotated, Any, Final, Literal
 
@@ -45,6 +44,7 @@ from quorumbook.cluster.services.web.users.login.wallet_login import (
 )
 from quorumbook.cluster.services.web.users.members import links
 from quorumbook.cluster.services.web.views.approval_views import Slot
+from quorumbook.config import clocks
 
 operations: Final = Operations("Login")
 Scope = Literal["read", "trade"]
@@ -173,7 +173,7 @@ async def get_session(call: Call) -> Session:
 @operations.post("/v1/login/challenge", Access.PUBLIC, for_strangers=True, for_play_money=True)
 async def create_challenge(call: Call, body: ChallengeRequest) -> ChallengeText:
     """Get a text that a wallet signs to log in, with `personal_sign`."""
-    address, issued = read_address(body.address), int(time.time())
+    address, issued = read_address(body.address), int(clocks.time())
     settings = call.services.settings
     found = make_challenge(
         call.services.key,

@@ -1,7 +1,6 @@
 """Operations about the server and the exchange as a whole."""
 
 import asyncio
-import time
 from contextlib import suppress
 from typing import Final
 
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.web.api.serving.operations import Access, Cache
 from quorumbook.cluster.services.web.exchange.venue.chain import Chain, ChainError
 from quorumbook.cluster.services.web.exchange.venue.pauses import Level
 from quorumbook.cluster.services.web.views.amounts import money_text
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import checksummed
 
 operations: Final = Operations("System")
@@ -112,7 +112,7 @@ class WithdrawalTerms(msgspec.Struct, frozen=True):
 async def get_time(call: Call) -> Time:
     """Get the time, for signed requests."""
     del call
-    return Time(time.time_ns() // 1_000_000)
+    return Time(clocks.time_ns() // 1_000_000)
 
 
 @operations.get(
@@ -158,7 +158,7 @@ async def get_status(call: Call) -> Status:
         accepts_orders=is_working and not is_stopped,
         live=services.markets.is_live,
         log_index=services.exchange.log_index,
-        time=time.time_ns() // 1_000_000,
+        time=clocks.time_ns() // 1_000_000,
         history=await services.past.is_there(),
         test_wallet=bool(chain and chain.settings.is_development),
         vault=view,

@@ -4,7 +4,6 @@ Requests come from ASGI, from the fast path and from WebSockets. Each check is h
 """
 
 import re
-import time
 from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from typing import Any, ClassVar, Final
@@ -49,6 +48,7 @@ from quorumbook.cluster.services.web.transport.http.shared_answers import Conten
 from quorumbook.cluster.services.web.transport.tracing import NotedOrder, RequestSpan
 from quorumbook.cluster.services.web.users.login.logins import cookie_of
 from quorumbook.cluster.services.web.users.retries import request_of
+from quorumbook.config import clocks
 
 Headers = list[tuple[bytes, bytes]]
 _KEY: Final = re.compile(rb"[!-~]{1,64}")
@@ -352,7 +352,7 @@ def _check_deadline(written: bytes) -> None:
     """Refuse a browser's write that a sleeping phone or a network has held back."""
     if not re.fullmatch(rb"[0-9]{1,15}", written):
         raise invalid("X-Not-After", "X-Not-After is a time in milliseconds since 1970")
-    if time.time_ns() // 10**6 > int(written):
+    if clocks.time_ns() // 10**6 > int(written):
         raise Problem(422, "request_too_late", "the request came after its X-Not-After")
 
 

@@ -4,7 +4,6 @@ Writing to a socket is most of a viewer's cost. Connections that watch the same 
 """
 
 import asyncio
-import time
 from collections import Counter
 from collections.abc import Iterable
 from typing import Final, Protocol
@@ -14,6 +13,7 @@ from quorumbook.cluster.services.web.api.stream.messages import Channel, Heartbe
 from quorumbook.cluster.services.web.api.stream.outbox import step_end
 from quorumbook.cluster.services.web.api.stream.watched import Watched, WatchedFeed, WatchedTicker
 from quorumbook.cluster.services.web.transport.http.fragments import text_frame
+from quorumbook.config import clocks
 
 BATCH_SECONDS: Final = 0.25
 _LONGEST_SECONDS: Final = 1.0
@@ -66,13 +66,13 @@ class Batches:
         """Send batches for as long as the process runs. Beyond its capacity, they come later."""
         beat_at = 0.0
         while True:
-            began, heartbeat = time.monotonic(), b""
+            began, heartbeat = clocks.monotonic(), b""
             if began - beat_at >= _HEARTBEAT_SECONDS:
                 is_live = self._services.markets.is_live
-                beat_at, heartbeat = began, encode(Heartbeat(time.time_ns() // 10**6, is_live))
+                beat_at, heartbeat = began, encode(Heartbeat(clocks.time_ns() // 10**6, is_live))
             await self.send(heartbeat)
             # A busy process sends less often, so that most of its time is left for orders.
-            took = time.monotonic() - began
+            took = clocks.monotonic() - began
             await asyncio.sleep(
                 min(max(BATCH_SECONDS, took / _SHARE_OF_TIME), _LONGEST_SECONDS) - took
             )
@@ -84,7 +84,7 @@ class Batches:
         newcomers, self._needs_state = self._needs_state, set()
         wanted: set[Name] = set().union(*{self.names_of[one] for one in newcomers})
         states = {name: self._watched[name].state() for name in wanted}
-        work, until = 0, step_end(time.thread_time())
+        work, until = 0, step_end(clocks.thread_time())
         for names, viewers in [(names, set(group)) for names, group in self._groups.items()]:
             for messages, readers in ((news, viewers - newcomers), (states, viewers & newcomers)):
                 frame = _frame([*map(messages.get, names), heartbeat]) if readers else b""
@@ -96,7 +96,7 @@ class Batches:
                         self._needs_state.add(viewer)
                     if (work := work + 1) >= _WRITES_AT_ONCE:
                         work = 0
-                        if (paused_at := time.thread_time()) >= until:
+                        if (paused_at := clocks.thread_time()) >= until:
                             await asyncio.sleep(0)
                             until = step_end(paused_at)
 

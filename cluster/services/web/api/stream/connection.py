@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Callable, Coroutine, Mapping
-from time import thread_time
 from typing import Any, Final
 
 import msgspec
@@ -37,6 +36,7 @@ from quorumbook.cluster.services.web.transport.http.fragments import (
 from quorumbook.cluster.services.web.transport.http.json_input import JsonDecoder
 from quorumbook.cluster.services.web.transport.http.problems import Problem, problem_of
 from quorumbook.cluster.services.web.transport.websocket_upgrade import WebSocketProtocol
+from quorumbook.config.clocks import thread_time
 
 CHANNELS_MAX: Final = 500
 SLOW_SECONDS_MAX: Final = 60.0

@@ -1,7 +1,6 @@
 """The streams of a process: who is connected, and what they follow."""
 
 import asyncio
-import time
 from contextlib import suppress
 from typing import Final
 
@@ -22,6 +21,7 @@ from quorumbook.cluster.services.web.api.stream.topics import (
 )
 from quorumbook.cluster.services.web.api.stream.trading import Trading
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid, not_found
+from quorumbook.config import clocks
 
 HEARTBEAT_SECONDS: Final = 1.0
 _HEARTBEATS_AT_ONCE: Final = 50
@@ -86,7 +86,7 @@ class Hub:
                 await asyncio.gather(asyncio.sleep(HEARTBEAT_SECONDS), self._beat())
 
     async def _beat(self) -> None:
-        message = encode(Heartbeat(time.time_ns() // 1_000_000, self.services.markets.is_live))
+        message = encode(Heartbeat(clocks.time_ns() // 1_000_000, self.services.markets.is_live))
         # The others get their heartbeat in a batch.
         for count, one in enumerate(self.connections.difference(self.batches.names_of), 1):
             if one in self.connections:

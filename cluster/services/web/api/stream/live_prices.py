@@ -1,7 +1,6 @@
 """The stream of the current values of all series' sources."""
 
 import asyncio
-import time
 from contextlib import suppress
 from typing import Final
 
@@ -16,6 +15,7 @@ from quorumbook.cluster.services.web.api.stream.messages import (
 from quorumbook.cluster.services.web.api.stream.topics import Topic
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
 from quorumbook.cluster.services.web.views.about import MS
+from quorumbook.config import clocks
 
 READ_SECONDS: Final = 1.0
 _KEPT_MS: Final = 7 * 86_400_000
@@ -46,7 +46,7 @@ class LivePricesTopic(Topic):
 
     async def _read(self) -> None:
         rows = await self._store.read(read_live_prices) or {}
-        oldest_ns = time.time_ns() - _KEPT_MS * MS
+        oldest_ns = clocks.time_ns() - _KEPT_MS * MS
         found = [
             LivePriceView(one.series, one.value, one.at_ns // MS)
             for one in rows.values()

@@ -1,6 +1,5 @@
 """Runs the commands of an ordered connection. Adjacent orders and quotes run as a batch."""
 
-import time
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
@@ -34,6 +33,7 @@ from quorumbook.cluster.services.web.transport.fairness.metering import Meter
 from quorumbook.cluster.services.web.transport.fairness.shares import Share
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.views.order_views import BATCH_MAX, Pending
+from quorumbook.config import clocks
 
 _Order = StreamPlace | StreamQuote
 _ORDERS: Final = (StreamPlace, StreamQuote)
@@ -56,7 +56,7 @@ class OrderedTrader(Trader):
         except Exception as error:  # noqa: BLE001 - every command gets an answer
             self._send(name, encode(self._of_orders.problem_for(error).answer()))
         else:
-            self._send(name, encode({"status": "accepted", "time": time.time_ns() // 1_000_000}))
+            self._send(name, encode({"status": "accepted", "time": clocks.time_ns() // 1_000_000}))
 
     def take_all(self, message: Commands[Command | Unreadable], share: Share) -> None:
         """Start the commands of a message, or refuse them."""

@@ -5,9 +5,9 @@ A system call costs more than ten messages. So messages gather until it is their
 
 import asyncio
 from collections.abc import Callable, Hashable
-from time import thread_time
 from typing import Final
 
+from quorumbook.config.clocks import thread_time
 from quorumbook.node.round_robin import RoundRobin
 
 _STEP_SECONDS: Final = 0.001

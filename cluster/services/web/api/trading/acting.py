@@ -10,7 +10,6 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from functools import cache, partial
 from http import HTTPStatus
-from time import monotonic_ns
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.client import (
@@ -34,6 +33,7 @@ from quorumbook.cluster.services.web.transport.http.problems import (
 from quorumbook.cluster.services.web.views.amounts import money_text, price_text, shares_text
 from quorumbook.cluster.services.web.views.meaning import Order
 from quorumbook.cluster.services.web.views.order_views import SIDES, Side
+from quorumbook.config.clocks import monotonic_ns
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import Scope
 

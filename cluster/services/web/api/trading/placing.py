@@ -5,7 +5,6 @@ and call `place_order` with a client order id that is always the same for the sa
 """
 
 import asyncio
-import time
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
@@ -36,6 +35,7 @@ from quorumbook.cluster.services.web.users.retries import EarlierOrders
 from quorumbook.cluster.services.web.views.delay_results import after_delay
 from quorumbook.cluster.services.web.views.meaning import Order, OrderTerms
 from quorumbook.cluster.services.web.views.order_views import Placed, placed_with
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import TimeInForce
 
 if TYPE_CHECKING:
@@ -160,7 +160,7 @@ async def _with_delay(
     with suppress(ClientError, Problem):
         if delay_ns := (await services.markets.details(order.market)).taker_delay_ns:
             # A rejection, such as that of a fill-or-kill order, may also come after the delay.
-            note_wait(Stage.TAKER_DELAY, time.monotonic_ns() - delay_ns)
+            note_wait(Stage.TAKER_DELAY, clocks.monotonic_ns() - delay_ns)
             ask = services.exchange.client.queries.delay_result
             if isinstance(answer, Placed) and (
                 end := await ask(int(answer.order_id), call.account)

@@ -1,7 +1,6 @@
 """What happens to one account, as the exchange tells it: for streams, and for answers to orders."""
 
 import asyncio
-import time
 from collections import OrderedDict, deque
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
@@ -17,6 +16,7 @@ from quorumbook.cluster.services.web.exchange.venue.exchange import Exchange
 from quorumbook.cluster.services.web.exchange.venue.past_events import past_executions
 from quorumbook.cluster.services.web.transport.fairness.shared_work import SharedRuns
 from quorumbook.cluster.services.web.views.meaning import Order
+from quorumbook.config import clocks
 
 KEPT_MAX: Final = 512
 """Events, for readers that are slow or come back. What is older is asked of the cluster."""
@@ -67,7 +67,7 @@ class AccountFeed:
     def is_fresh(self) -> bool:
         """Whether a node that does not lag has lately confirmed that no event is missing."""
         freshness = self._subscription.freshness
-        now = time.monotonic()
+        now = clocks.monotonic()
         if now >= self._fresh_until:
             self._fresh_until = now + FRESH_SECONDS - freshness.age_seconds
         return freshness.is_connected and now < self._fresh_until

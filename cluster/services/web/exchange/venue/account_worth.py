@@ -1,7 +1,6 @@
 """Reads what accounts have, with the prices at which `valuation` counts it."""
 
 import asyncio
-import time
 from collections import Counter
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
 from typing import Final, NamedTuple
@@ -23,6 +22,7 @@ from quorumbook.client.valuation import (
 from quorumbook.cluster.runtime.venue.stages import TRADING_STATES, read_standings
 from quorumbook.cluster.services.web.exchange.venue.market_prices import read_prices
 from quorumbook.cluster.services.web.exchange.venue.markets import Markets
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import Intent, LegResult, ParlayState
 
 KEPT_SECONDS: Final = 1.0
@@ -61,7 +61,7 @@ class KeptPrices:
     A market is read again after a second, and when the account has traded in it.
     """
 
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, clock: Callable[[], float] = clocks.monotonic) -> None:
         """Start with none."""
         self._clock = clock
         self._kept: dict[tuple[int, int, int], tuple[float, Prices]] = {}

@@ -2,9 +2,7 @@
 
 import asyncio
 import math
-import time
 from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 from weakref import WeakValueDictionary
@@ -26,6 +24,8 @@ from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
 from quorumbook.cluster.services.web.transport.fairness.metering import current_step
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.transport.http.problems import REFUSED, Problem
+from quorumbook.config import clocks
+from quorumbook.config.executors import new_executor
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.wallet.keccak import keccak
 
@@ -68,7 +68,7 @@ class Chain:
         self._token: Token | None = None
         self._transactions: dict[int, tuple[float, BatchTransaction]] = {}
         """By batch, with the time until which each may be used."""
-        self._threads = ThreadPoolExecutor(_THREADS_MAX, "chain")
+        self._threads = new_executor(_THREADS_MAX, "chain")
         providers = ProviderList(settings.url, agree=settings.agree, tries=2)
         # A silent provider must leave time for the next.
         seconds = ANSWER_SECONDS if len(providers.health) == 1 else ANSWER_SECONDS / 3
@@ -139,7 +139,7 @@ class Chain:
         self, vault: VaultRecord, batches: Sequence[int]
     ) -> dict[int, BatchTransaction]:
         """Return the transactions of some batches, mostly from memory. Raises ChainError."""
-        known, now = self._transactions, time.monotonic()
+        known, now = self._transactions, clocks.monotonic()
         found = {one: known[one][1] for one in batches if one in known and now < known[one][0]}
         if missing := [one for one in batches if one not in found]:
             for batch, sent in (await self.run(find_transactions(vault.address, missing))).items():

@@ -1,7 +1,6 @@
 """Waits for the end of an order's taker delay, but no longer than its sender does."""
 
 import asyncio
-import time
 from typing import Final
 
 from quorumbook.client import Reply
@@ -9,6 +8,7 @@ from quorumbook.client.record_types.records import DelayResultRecord
 from quorumbook.cluster.services.web.exchange.venue.account_feed import FILLS_SECONDS, AccountFeed
 from quorumbook.cluster.services.web.exchange.venue.exchange import Exchange
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, note_wait
+from quorumbook.config import clocks
 
 _EARLY_SECONDS: Final = 0.1
 """The delay began before its reply came."""
@@ -38,10 +38,10 @@ async def delay_end(
     With the account's `feed`, a node is asked only if the event is late.
     """
     least_s = reply.delay_ns / 1e9 if is_new else 0
-    left_s = None if answer_by is None else answer_by - time.monotonic()
+    left_s = None if answer_by is None else answer_by - clocks.monotonic()
     if left_s is not None and left_s < least_s:
         raise StillWaitingError(reply.result)
-    began_ns = time.monotonic_ns()
+    began_ns = clocks.monotonic_ns()
     try:
         async with asyncio.timeout(left_s):
             await asyncio.sleep(max(0.0, least_s - _EARLY_SECONDS))

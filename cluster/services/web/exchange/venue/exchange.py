@@ -1,7 +1,6 @@
 """The exchange as this process reaches it: one session to trade in, and connections to read."""
 
 import asyncio
-import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from typing import Final
@@ -11,7 +10,7 @@ import structlog
 from quorumbook.client import Client, ClientError, NotConnectedError, SessionOverError
 from quorumbook.client.commands.order_entry import OrderEntry
 from quorumbook.cluster.services.web.exchange.venue.withdrawals import UnsettledWithdrawals
-from quorumbook.config import Endpoint
+from quorumbook.config import Endpoint, clocks
 from quorumbook.node.domain.limits import Limit
 
 _log = structlog.get_logger()
@@ -116,7 +115,7 @@ class Exchange:
     @property
     def remembered_ids_at_least(self) -> int:
         """What `remembered_ids` returns; 0 if that would have to ask a node."""
-        is_known = time.monotonic() - self._limit_read_at <= _LIMIT_SECONDS
+        is_known = clocks.monotonic() - self._limit_read_at <= _LIMIT_SECONDS
         return self._remembered_ids if is_known else 0
 
     async def remembered_ids(self) -> int:
@@ -124,7 +123,7 @@ class Exchange:
         if not self.remembered_ids_at_least:
             status = await self.client.queries.status(linearizable=False)
             self._remembered_ids = status.limits[Limit.RECENT_IDS_PER_ACCOUNT]
-            self._limit_read_at = time.monotonic()
+            self._limit_read_at = clocks.monotonic()
         return self._remembered_ids
 
     @property

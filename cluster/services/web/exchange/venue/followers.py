@@ -5,7 +5,6 @@ follower is slow, behind or down, the leader answers.
 """
 
 import asyncio
-import time
 from collections import Counter
 from collections.abc import Callable
 from itertools import count
@@ -18,6 +17,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
 from quorumbook.cluster.services.web.transport.fairness.metering import QUERY_SECONDS, current_step
+from quorumbook.config import clocks
 
 PATIENCE_SECONDS: Final = 1.0
 REST_SECONDS: Final = 5.0
@@ -60,7 +60,7 @@ class Followers:
                     async with asyncio.timeout(PATIENCE_SECONDS):
                         answer = await _ask(reader, question, log_index)
                 except ClientError, TimeoutError:
-                    self._resting_until[address] = time.monotonic() + REST_SECONDS
+                    self._resting_until[address] = clocks.monotonic() + REST_SECONDS
                 else:
                     self.answers["follower"] += 1
                     return answer
@@ -72,7 +72,7 @@ class Followers:
         await asyncio.gather(*(one.close() for one in self._readers.values()))
 
     def _choose(self) -> tuple[Address, Reader] | None:
-        now, leader = time.monotonic(), self._client.session.leader
+        now, leader = clocks.monotonic(), self._client.session.leader
         usable = [
             one for one in self._nodes if one != leader and self._resting_until.get(one, 0) < now
         ]

@@ -1,7 +1,6 @@
 """Keeps a lagging history from passing as complete: a bot takes "no fills" as a reason to buy."""
 
 import asyncio
-import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import suppress
@@ -14,6 +13,7 @@ from quorumbook.cluster.services.web.exchange.venue.markets import Markets
 from quorumbook.cluster.services.web.exchange.venue.past import Past
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
 from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
+from quorumbook.config import clocks
 from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA
 
 WAIT_SECONDS: Final = 3.0
@@ -107,16 +107,16 @@ class HistoryLag:
 
     async def reaches(self, feed: int, log_index: int, seconds: float) -> bool:
         """Return whether a feed is recorded up to a log index in time, or there is no history."""
-        deadline, age = time.monotonic() + seconds, _KNOWN_SECONDS
+        deadline, age = clocks.monotonic() + seconds, _KNOWN_SECONDS
         while True:
-            is_late = time.monotonic() >= deadline
+            is_late = clocks.monotonic() >= deadline
             recorded = await self._recorded(age)
             if recorded is None or recorded.get(feed, 0) >= log_index:
                 return True
             if is_late:
                 return False
             # The pauses grow, so that many waiting requests do not keep the loop busy.
-            await asyncio.sleep(_POLL_SECONDS + (time.monotonic() - deadline + seconds) / 4)
+            await asyncio.sleep(_POLL_SECONDS + (clocks.monotonic() - deadline + seconds) / 4)
             age = _POLL_SECONDS
 
     @property
@@ -126,7 +126,7 @@ class HistoryLag:
 
     async def _recorded(self, age: float) -> dict[int, int] | None:
         """Return the recorded log index of each feed. All requests share one query."""
-        now, reading = time.monotonic(), self._reading
+        now, reading = clocks.monotonic(), self._reading
         if reading is None or (
             reading.done() and (reading.exception() or now - self._read_at >= age)
         ):

@@ -3,7 +3,6 @@
 import asyncio
 import math
 from collections.abc import Callable, Hashable
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from contextvars import ContextVar
 from typing import Final
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.web.transport.fairness.metering import charged,
 from quorumbook.cluster.services.web.transport.fairness.processor import DEBT_SECONDS_MAX
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.config.executors import new_executor
 
 THREADS: Final = 8
 THREADS_PER_ASKER: Final = 2
@@ -30,7 +30,7 @@ class HistoryThreads:
 
     def __init__(self, clock: Callable[[], float], refusal: Callable[[], Problem]) -> None:
         """`refusal` returns the answer to a public question beyond the capacity."""
-        self.pool: Final = ThreadPoolExecutor(THREADS, "history")
+        self.pool: Final = new_executor(THREADS, "history")
         self._clock = clock
         self._refusal = refusal
         self._turns: WeakValueDictionary[Hashable, asyncio.Semaphore] = WeakValueDictionary()

@@ -1,7 +1,6 @@
 """Feeds that begin when somebody needs them, and stay for a while for whoever comes next."""
 
 import asyncio
-import time
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable
 from typing import Any, Final, Protocol
@@ -10,6 +9,7 @@ import structlog
 
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
 from quorumbook.cluster.services.web.transport.http.problems import refused
+from quorumbook.config import clocks
 
 IN_USE_SECONDS: Final = 5.0
 """A feed counts as used for so long after it was returned: its caller may not listen yet."""
@@ -40,7 +40,7 @@ class KeptFeeds[Kept: Feed]:
         start: Callable[[int], Awaitable[Kept]],
         limit: int,
         setting: str,
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = clocks.monotonic,
     ) -> None:
         """Begin feeds with `start`, up to `limit` of them. `setting` is the name of that limit."""
         self._start = start

@@ -10,7 +10,6 @@ Three things could let a later command run before the repeat of an earlier one:
 """
 
 import asyncio
-import time
 from collections import deque
 from enum import Enum, auto
 from random import SystemRandom
@@ -28,6 +27,7 @@ from quorumbook.cluster.services.web.transport.http.problems import (
     Problem,
 )
 from quorumbook.cluster.services.web.views.meaning import Order
+from quorumbook.config import clocks
 
 CANCEL_SECONDS: Final = 0.02
 """The longest wait of a cancel for earlier commands of its connection."""
@@ -66,11 +66,11 @@ class Line:
     @property
     def is_careful(self) -> bool:
         """Whether each command waits for the reply to the one before it."""
-        return time.monotonic() < self._careful_until
+        return clocks.monotonic() < self._careful_until
 
     def become_careful(self) -> None:
         """Note that the exchange has refused a command that this process had let through."""
-        self._careful_until = time.monotonic() + CAREFUL_SECONDS
+        self._careful_until = clocks.monotonic() + CAREFUL_SECONDS
 
     def bar(self, round_number: int, position: int) -> None:
         """Refuse the commands of a round that follow a position, unless they are sent."""
@@ -112,7 +112,7 @@ class OrderedTurn(Turn):
     @property
     def is_too_late(self) -> bool:
         """Whether the client may have stopped counting on its commands."""
-        return time.time_ns() // 1_000_000 > self._not_after
+        return clocks.time_ns() // 1_000_000 > self._not_after
 
     def refusal(self, at: int = 0) -> Problem | None:
         """Return why a command may not be sent now, if so."""

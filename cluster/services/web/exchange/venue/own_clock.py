@@ -4,7 +4,6 @@ Signed commands, the timestamps of API keys and the prices of parlays all depend
 """
 
 import asyncio
-import time
 from contextlib import suppress
 from typing import Final
 
@@ -12,6 +11,7 @@ import structlog
 
 from quorumbook.client import ClientError
 from quorumbook.client.queries import Queries
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import Intent
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -53,12 +53,12 @@ class OwnClock:
 
     async def compare(self) -> None:
         """Ask the leader for its time, and log a wrong clock. Raises ClientError."""
-        was_wrong, asked_ns = bool(self.trouble), time.time_ns()
+        was_wrong, asked_ns = bool(self.trouble), clocks.time_ns()
         # The log's time stands still while nobody trades. A preview has the time that an order
         # would get now, even if that order would be rejected.
         preview = await self._queries.preview(1, Intent.BUY_YES, 1, 1, account=1)
         # The answer was made at some moment of the round trip, so a slow one proves nothing.
-        nearest_ns = min(max(preview.stamp_ns, asked_ns), time.time_ns())
+        nearest_ns = min(max(preview.stamp_ns, asked_ns), clocks.time_ns())
         self.offset_seconds = (nearest_ns - preview.stamp_ns) / NANOSECONDS_PER_SECOND
         if self.trouble:
             _log.error("clock_wrong", reason=self.trouble, advice="repair NTP on this machine")

@@ -1,7 +1,6 @@
 """The history of the exchange, for a server that must not wait for a database."""
 
 import asyncio
-import time
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from typing import Final
@@ -33,6 +32,7 @@ from quorumbook.cluster.services.web.exchange.venue.owners import Owners
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, note_wait
 from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
+from quorumbook.config import clocks
 from quorumbook.node.protocol.messages import EXECUTIONS
 
 DAY_NS: Final = 86_400 * 10**9
@@ -129,7 +129,7 @@ class Past:
     ) -> Found | None:
         """Return an answer, or None where nothing is recorded. Raises Problem, ClientError."""
         self._store.check()
-        began_ns = time.monotonic_ns()
+        began_ns = clocks.monotonic_ns()
         try:
             async with asyncio.timeout(seconds):
                 if self._history is None and not await self._threads.run(self._open):
@@ -204,7 +204,7 @@ class Past:
             if one not in self._changes or now - self._changes[one][0] > CHANGES_SECONDS
         ]
         if wanted:
-            since_ns = time.time_ns() - DAY_NS
+            since_ns = clocks.time_ns() - DAY_NS
             found = await self.try_ask(lambda history: history.price_moves(wanted, since_ns))
             at = now if found is not None else self._due_soon()
             self._changes |= {one: (at, (found or {}).get(one)) for one in wanted}
@@ -224,7 +224,7 @@ class Past:
             one for one in markets if one not in known or now - known[one][0] > CHANGES_SECONDS
         ]
         if wanted:
-            since_ns = time.time_ns() - DAY_NS
+            since_ns = clocks.time_ns() - DAY_NS
             found = await self.try_ask(lambda history: history.volumes(wanted, since_ns))
             at = now if found is not None else self._due_soon()
             known |= {one: (at, None if found is None else found.get(one, 0)) for one in wanted}

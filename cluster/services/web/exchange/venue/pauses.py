@@ -1,7 +1,6 @@
 """The pauses and kill switches that hold for everybody, kept fresh for many readers."""
 
 import asyncio
-import time
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Final, Literal
@@ -11,6 +10,7 @@ import msgspec
 from quorumbook.client import ClientError
 from quorumbook.client.commands.vault import Vault
 from quorumbook.client.queries import Queries
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import PauseLevel, PauseScope, Scope
 
 FRESH_SECONDS: Final = 1.0
@@ -68,7 +68,7 @@ class Pauses:
     @property
     def are_settlers_silent(self) -> bool:
         """Whether the nodes refuse orders for lack of a settler's report, by the last reading."""
-        return 0 < self._silent_at_ns <= time.time_ns()
+        return 0 < self._silent_at_ns <= clocks.time_ns()
 
     async def of_exchange(self) -> Level | None:
         """Return the whole exchange's strictest level: the last known one if no node answers."""

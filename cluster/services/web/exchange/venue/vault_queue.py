@@ -1,7 +1,6 @@
 """The vault's withdrawals for all requests of a web process. No request asks the chain."""
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable, Sequence
 from typing import Final, NamedTuple
 
@@ -10,6 +9,7 @@ from quorumbook.cluster.runtime.chain.steps import Steps
 from quorumbook.cluster.runtime.chain.withdrawal_index import Payment, WithdrawalIndex
 from quorumbook.cluster.runtime.chain.withdrawal_queue import Queued
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
+from quorumbook.config import clocks
 
 EVERY_SECONDS: Final = 1.0
 _OLD_SECONDS: Final = 5.0
@@ -54,7 +54,7 @@ class FollowedQueue:
         self, vault: VaultRecord, account: int, *, is_claiming: bool = False
     ) -> OwnWithdrawals:
         """Return an account's withdrawals. Raises the chain's error if none are recent enough."""
-        now = time.monotonic()
+        now = clocks.monotonic()
         if (place := ("0x" + vault.address.hex(), vault.version)) != self._vault:
             self._vault, self._index = place, WithdrawalIndex(_DAY_BLOCKS)
             self._updated_at = float("-inf")
@@ -83,15 +83,15 @@ class FollowedQueue:
             and now >= self._claims_until.get(account, now)
             and self._index.is_complete
             and self._index.batch >= vault.posted
-            and not any(0 <= time.time() - one.payable_at < _CLAIM_SECONDS for one in waiting)
+            and not any(0 <= clocks.time() - one.payable_at < _CLAIM_SECONDS for one in waiting)
             and not any(
-                queued.payable_at <= time.time() and not queued.is_payable(self._index.block)
+                queued.payable_at <= clocks.time() and not queued.is_payable(self._index.block)
                 for queued in waiting
             )
         )
 
     async def _follow(self) -> None:
-        while self._waiters or time.monotonic() < self._asked_at + _IDLE_SECONDS:
+        while self._waiters or clocks.monotonic() < self._asked_at + _IDLE_SECONDS:
             # Those who come during an update wait for the next, which begins after their request.
             waiters, self._waiters, index = self._waiters, [], self._index
             try:
@@ -102,10 +102,10 @@ class FollowedQueue:
                     if not one.done():
                         one.set_exception(error)
             else:
-                self._updated_at = time.monotonic() if index is self._index else self._updated_at
+                self._updated_at = clocks.monotonic() if index is self._index else self._updated_at
                 for one in waiters:
                     if not one.done():
                         one.set_result(None)
-            now = time.monotonic()
+            now = clocks.monotonic()
             self._claims_until = {key: end for key, end in self._claims_until.items() if end > now}
             await asyncio.sleep(EVERY_SECONDS)

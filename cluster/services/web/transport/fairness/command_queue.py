@@ -5,7 +5,6 @@ later commands, so owners wait here instead, where the order can still change.
 """
 
 import asyncio
-import time
 from collections import OrderedDict, deque
 from collections.abc import Callable, Hashable
 from typing import Final
@@ -13,6 +12,7 @@ from typing import Final
 from quorumbook.client import NotConnectedError
 from quorumbook.cluster.services.web.transport.fairness.processor import Activity
 from quorumbook.cluster.services.web.transport.http.problems import OverloadedError
+from quorumbook.config import clocks
 
 IN_FLIGHT_MAX: Final = 1_024
 """Commands without a reply. It is the size of the session's window."""
@@ -91,8 +91,8 @@ class CommandQueue:
 
     async def wait_for_replies(self, owner: Hashable) -> None:
         """Wait briefly until the owner's commands so far are executed, so that a query has them."""
-        sent, deadline = self._answered + self._total, time.monotonic() + _REPLIES_SECONDS
-        while owner in self._in_flight and self._answered < sent and time.monotonic() < deadline:  # noqa: ASYNC110 - an event would cost every reply
+        sent, deadline = self._answered + self._total, clocks.monotonic() + _REPLIES_SECONDS
+        while owner in self._in_flight and self._answered < sent and clocks.monotonic() < deadline:  # noqa: ASYNC110 - an event would cost every reply
             await asyncio.sleep(0.002)
 
     def _start_waiting(self, changed: Hashable) -> None:

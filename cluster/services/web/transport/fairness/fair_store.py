@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from time import monotonic_ns
 from typing import Final
 from weakref import WeakValueDictionary
 
@@ -16,6 +15,7 @@ from quorumbook.cluster.services.web.transport.fairness.metering import (
 )
 from quorumbook.cluster.services.web.transport.fairness.shares import Share
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, note_wait
+from quorumbook.config.clocks import monotonic_ns
 
 THREADS_OF_OWNER: Final = 2
 THREADS_OF_ADDRESS: Final = 1

@@ -2,10 +2,10 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from time import thread_time
 from typing import Final
 
 from quorumbook.cluster.services.web.transport.fairness.metering import current_step
+from quorumbook.config.clocks import thread_time
 
 STEP_SECONDS: Final = 0.001
 AT_ONCE: Final = 16

@@ -11,7 +11,6 @@ import asyncio
 from collections.abc import Callable, Coroutine, Hashable
 from contextlib import suppress
 from math import inf
-from time import monotonic, monotonic_ns, thread_time
 from typing import Any, Final, cast
 
 from quorumbook.client.history.database import DatabaseUnavailableError
@@ -21,6 +20,7 @@ from quorumbook.cluster.services.web.transport.fairness.processor import (
 )
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share
 from quorumbook.cluster.services.web.transport.http.callers import Weight
+from quorumbook.config.clocks import monotonic, monotonic_ns, thread_time
 
 REFUSAL_SECONDS: Final = 0.001
 """The price of a refused HTTP request. It slows down a client that ignores `Retry-After`."""

@@ -2,7 +2,6 @@
 
 import asyncio
 import math
-import time
 from contextlib import suppress
 from typing import Final
 
@@ -11,6 +10,7 @@ from quorumbook.client.queries import Queries
 from quorumbook.cluster.services.web.transport.fairness.shares import Quota, Share, Shares
 from quorumbook.cluster.services.web.transport.fairness.token_bucket import Rate, TokenBucket
 from quorumbook.cluster.services.web.transport.http.problems import code_name, explain, refused
+from quorumbook.config import clocks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.limits import Limit
 
@@ -101,7 +101,7 @@ class OwnerRates:
         rate = bucket.rate
         left, lasting = bucket.left, min(rate.a_second, rate.burst / _TIER_BURST_SECONDS)
         tier = next((name for name, needed in _TIERS.items() if needed <= lasting), b"Standard")
-        reset = time.time() + max(0, 1 - left) / rate.a_second
+        reset = clocks.time() + max(0, 1 - left) / rate.a_second
         return [
             (b"poly-ratelimit-tier", tier),
             (b"poly-ratelimit-remaining", b"%d" % left),

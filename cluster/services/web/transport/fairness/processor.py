@@ -9,12 +9,12 @@ waits (backpressure). Two rules decide that:
 """
 
 import asyncio
-import time
 from collections.abc import Callable, Hashable
 from functools import partial
 from typing import Final
 
 from quorumbook.cluster.services.web.transport.fairness.token_bucket import Rate, TokenBucket
+from quorumbook.config import clocks
 from quorumbook.node.round_robin import RoundRobin
 
 DEBT_SECONDS_MAX: Final = 1.0
@@ -40,7 +40,7 @@ class Activity:
     @property
     def is_contended(self) -> bool:
         """Whether at least two clients are active."""
-        return time.monotonic() < self.contended_until
+        return clocks.monotonic() < self.contended_until
 
 
 class ProcessorShare:
@@ -64,7 +64,7 @@ class ProcessorShare:
         self._debt_max = debt_max
         self._client = client
         self._activity = activity
-        self._at = time.monotonic()
+        self._at = clocks.monotonic()
         self._bucket = TokenBucket(rate, self._at)
         self._debt_until = 0.0
         self._recent = 0.0
@@ -72,7 +72,7 @@ class ProcessorShare:
 
     def set_rate(self, rate: Rate) -> None:
         """Begin again with a full bucket of another rate."""
-        self._bucket = TokenBucket(rate, time.monotonic())
+        self._bucket = TokenBucket(rate, clocks.monotonic())
 
     @property
     def must_wait(self) -> bool:
@@ -81,18 +81,18 @@ class ProcessorShare:
             return True
         if not self._debt_until and self._recent <= _BUSY_SECONDS:
             return False
-        now = time.monotonic()
+        now = clocks.monotonic()
         is_busy = self._recent - (now - self._at) / 2 > _BUSY_SECONDS
         return now < self._debt_until or (is_busy and self._activity.is_contended)
 
     @property
     def debt_seconds(self) -> float:
         """How long it takes until the debt is repaid."""
-        return max(0.0, self._debt_until - time.monotonic())
+        return max(0.0, self._debt_until - clocks.monotonic())
 
     def charge(self, seconds: float) -> None:
         """Count processor time that was used, or the price of work that others have to do."""
-        now, activity = time.monotonic(), self._activity
+        now, activity = clocks.monotonic(), self._activity
         debt = self._bucket.borrow(seconds, now, self._debt_max)
         self._debt_until = now + debt if debt else 0.0
         recent = self._recent - (now - self._at) / 2
@@ -104,7 +104,7 @@ class ProcessorShare:
 
     def charge_background(self, seconds: float) -> bool:
         """Count work that does not make its client active. Return whether it is in debt now."""
-        now = time.monotonic()
+        now = clocks.monotonic()
         debt = self._bucket.borrow(seconds, now, self._debt_max)
         self._debt_until = now + debt if debt else 0.0
         return debt > 0
@@ -134,7 +134,7 @@ class ProcessorShare:
 
     def _start_next(self) -> None:
         loop, waiting = asyncio.get_running_loop(), self._waiting
-        debt = self._debt_until - time.monotonic()
+        debt = self._debt_until - clocks.monotonic()
         if not waiting:
             self._waiting = None
         elif debt > 0:

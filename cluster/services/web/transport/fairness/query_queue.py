@@ -6,7 +6,6 @@ the query of a "cancel all" would wait behind thousands of previews.
 
 import asyncio
 from collections.abc import Callable, Hashable
-from time import monotonic_ns
 from typing import Final
 
 from quorumbook.client.streams.reader import QUERIES_AT_ONCE
@@ -14,6 +13,7 @@ from quorumbook.cluster.services.web.transport.fairness.metering import QUERY_SE
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.transport.http.callers import Weight
 from quorumbook.cluster.services.web.transport.http.problems import OverloadedError
+from quorumbook.config.clocks import monotonic_ns
 from quorumbook.node.round_robin import RoundRobin
 
 RESERVED: Final = 2

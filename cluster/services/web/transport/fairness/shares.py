@@ -7,7 +7,6 @@ subaccounts, agents and API keys. Requests without an account count towards thei
 
 import ipaddress
 import math
-import time
 from collections import Counter, OrderedDict
 from collections.abc import Callable, Hashable, Mapping
 from enum import StrEnum
@@ -19,6 +18,7 @@ from quorumbook.cluster.services.web.transport.fairness.processor import Activit
 from quorumbook.cluster.services.web.transport.fairness.token_bucket import Rate, TokenBucket
 from quorumbook.cluster.services.web.transport.http.callers import Caller
 from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
+from quorumbook.config import clocks
 
 KNOWN_MAX: Final = 100_000
 """Clients. One that comes back after so many others begins with full quotas."""
@@ -166,7 +166,7 @@ class Shares:
         self,
         settings: RateSettings,
         wallet_of: Callable[[int], bytes],
-        clock: Callable[[], float] = time.monotonic,
+        clock: Callable[[], float] = clocks.monotonic,
     ) -> None:
         """`wallet_of` returns the wallet that owns an account, or nothing if that is not known."""
         self.settings: Final = settings

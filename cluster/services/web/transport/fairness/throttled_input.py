@@ -7,10 +7,10 @@ TCP slows the sender down (backpressure).
 
 import asyncio
 from collections.abc import Callable
-from time import thread_time
 from typing import Final
 
 from quorumbook.cluster.services.web.transport.fairness.connections import Slot
+from quorumbook.config.clocks import thread_time
 
 _STEP_SECONDS: Final = 0.000_5
 """After so much parsing, the rest waits for the next round of the event loop."""

@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator
 from enum import StrEnum
 from itertools import pairwise
-from time import monotonic_ns
 from typing import Final
 
 from quorumbook.cluster.services.web.transport.fairness.metering import current_step
+from quorumbook.config.clocks import monotonic_ns
 
 WAITS_MAX: Final = 256
 """Of one request. The time of further waits counts as `Stage.WEB`."""

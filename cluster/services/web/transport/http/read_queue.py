@@ -5,12 +5,12 @@ time, each after the loop has had room for other work.
 """
 
 import asyncio
-import time
 from collections import OrderedDict, deque
 from collections.abc import Callable, Hashable
 from typing import Final
 
 from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
+from quorumbook.config import clocks
 
 WAIT_SECONDS: Final = 0.5
 """Of this process's processor time: a pause of the whole machine is no overload."""
@@ -41,7 +41,7 @@ class ReadQueue:
     def __init__(
         self,
         clock: Callable[[], float],
-        processor_time: Callable[[], float] = time.process_time,
+        processor_time: Callable[[], float] = clocks.process_time,
         rounds_max: int = _ROUNDS_MAX,
     ) -> None:
         """Start at least one read in `rounds_max` rounds of the loop."""

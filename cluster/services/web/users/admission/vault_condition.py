@@ -8,7 +8,6 @@ companies must agree, or one could tell users to leave.
 """
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Final
@@ -19,6 +18,7 @@ from quorumbook.cluster.runtime.chain.lookups.freeze import Freeze
 from quorumbook.cluster.services.web.exchange.venue.chain import Chain, ChainError
 from quorumbook.cluster.services.web.transport.fairness.metering import shared_task
 from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import checksummed
 
 LATE_SECONDS: Final = 3_600
@@ -57,7 +57,7 @@ class VaultCondition:
     @property
     def is_outdated(self) -> bool:
         """Whether orders should wait for `refresh`. In a busy process, they never do."""
-        return self._chain is not None and time.monotonic() > self._ended_at + _QUIET_SECONDS
+        return self._chain is not None and clocks.monotonic() > self._ended_at + _QUIET_SECONDS
 
     def require_not_frozen(self) -> None:
         """Raise Problem if the vault is known to be frozen. This never waits."""
@@ -73,13 +73,13 @@ class VaultCondition:
     async def refresh(self) -> None:
         """Look if that is due, and wait briefly for the result."""
         self.look_if_due()
-        left = self._looked_at + _WAIT_SECONDS - time.monotonic()
+        left = self._looked_at + _WAIT_SECONDS - clocks.monotonic()
         if self._looking is not None and not self._looking.done() and left > 0:
             await asyncio.wait([self._looking], timeout=left)
 
     def look_if_due(self) -> None:
         """Begin a look, unless there was one recently."""
-        now = time.monotonic()
+        now = clocks.monotonic()
         if now >= self._looked_at + self._every_s and (not self._looking or self._looking.done()):
             self._looked_at, self._looking = now, shared_task(self._look())
 
@@ -87,7 +87,7 @@ class VaultCondition:
         with suppress(ClientError):
             if (vault := await self._vault()) is not None:
                 await asyncio.gather(self._note_freeze(vault), self._note_lateness(vault))
-        self._ended_at = time.monotonic()
+        self._ended_at = clocks.monotonic()
 
     async def _note_freeze(self, vault: VaultRecord) -> None:
         if self._chain is not None:
@@ -99,7 +99,7 @@ class VaultCondition:
         with suppress(ClientError):
             await self._note_waiting(vault)
             since = self._waiting[1] if self._waiting else None
-            self.late_since = since if since and time.time() > since + LATE_SECONDS else None
+            self.late_since = since if since and clocks.time() > since + LATE_SECONDS else None
 
     async def _note_waiting(self, vault: VaultRecord) -> None:
         wanted = vault.posted + 1
@@ -110,4 +110,4 @@ class VaultCondition:
             self._waiting = None
         elif self._waiting is None or self._waiting[0] != wanted:
             # Nodes seal no batch while too many are not final, and do not say since when.
-            self._waiting = wanted, int(time.time())
+            self._waiting = wanted, int(clocks.time())

@@ -5,7 +5,6 @@ import hmac
 import ipaddress
 import re
 import secrets
-import time
 from binascii import hexlify
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -43,6 +42,7 @@ from quorumbook.cluster.services.web.users.login.tables import (
     slot_of,
 )
 from quorumbook.cluster.services.web.users.login.unused_keys import UnusedKeys
+from quorumbook.config import clocks
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
@@ -278,7 +278,7 @@ class Logins:
                 "come first",
             )
         is_number = sent_at.isdigit() and len(sent_at) <= _TIME_DIGITS_MAX
-        if not is_number or abs(int(sent_at) - time.time() * 1_000) > CLOCK_MS_MAX:
+        if not is_number or abs(int(sent_at) - clocks.time() * 1_000) > CLOCK_MS_MAX:
             raise Problem(
                 401, "timestamp_invalid", "X-Timestamp is in ms, and within 30 s of GET /v1/time"
             )
@@ -293,10 +293,10 @@ class Logins:
     def just_accepted(self, name: str, peer: str) -> Caller | None:
         """Return what `of_key` has returned a moment ago, if that still holds."""
         changes = self._permissions.changes
-        if time.monotonic() < self._accepted_until and changes == self._accepted_changes:
+        if clocks.monotonic() < self._accepted_until and changes == self._accepted_changes:
             return self._accepted.get((name, peer))
         self._accepted, self._accepted_changes = {}, changes
-        self._accepted_until = time.monotonic() + _ACCEPTED_SECONDS
+        self._accepted_until = clocks.monotonic() + _ACCEPTED_SECONDS
         return None
 
     async def of_key(self, name: str, peer: str) -> Caller:

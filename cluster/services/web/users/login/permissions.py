@@ -2,9 +2,7 @@
 
 import asyncio
 import os
-import time
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Final
@@ -29,6 +27,8 @@ from quorumbook.cluster.services.web.users.login.tables import (
     Table,
     remove_old_logins,
 )
+from quorumbook.config import clocks
+from quorumbook.config.executors import new_executor
 
 COMPARE_SECONDS: Final = 1.0
 _COMPARE_ALL_MS: Final = 600_000
@@ -69,8 +69,8 @@ class Permissions:
         self._position: Row | None = None
         """In the database's log of changes."""
         self._all_compared_at = self._pushed_at = 0
-        self._comparing = ThreadPoolExecutor(1, "comparing")
-        self._copying = ThreadPoolExecutor(2, "copying")  # Never busy with a database that hangs.
+        self._comparing = new_executor(1, "comparing")
+        self._copying = new_executor(2, "copying")  # Never busy with a database that hangs.
         self._saved_at = 0
         self._recent: dict[tuple[str, str], list[Any]] = {}
         self._recent_since = 0.0
@@ -114,7 +114,7 @@ class Permissions:
         self, table: Table[Permission], name: str
     ) -> list[Permission]:
         """Read the copy in this thread: it takes some 50 µs, and busy keys are remembered."""
-        now = time.monotonic()
+        now = clocks.monotonic()
         if now - self._recent_since > _RECENT_SECONDS:
             self._recent, self._recent_since = {}, now
         rows: list[Permission] = self._recent.get((table.name, name), [])

@@ -1,7 +1,6 @@
 """Sign-In with Ethereum (EIP-4361): the text that a wallet signs, and who has signed it."""
 
 import re
-import time
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
@@ -9,6 +8,7 @@ from typing import Any, Final, NamedTuple
 from quorumbook.cluster.services.web.settings.site.settings import DEFAULT_NAME
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.users.login.server_key import ServerKey
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import AddressError, checksummed, parse_address
 from quorumbook.node.wallet.keccak import keccak
 from quorumbook.node.wallet.registration import type_hash
@@ -116,7 +116,7 @@ async def check_answer(
     own = make_challenge(key, address, found["uri"], chain_id, random, issued, site=site)
     if message != own.message:
         raise wrong
-    if time.time() > own.expires_at:
+    if clocks.time() > own.expires_at:
         raise Problem(401, "challenge_expired", "the message has expired: ask for a new one")
     digest = typed_digest(message) if is_typed else text_digest(message)
     try:

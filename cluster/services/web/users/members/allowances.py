@@ -1,6 +1,5 @@
 """How much play money a moderator may create. The limits follow the grant; founders have none."""
 
-import time
 from collections.abc import Iterable
 from typing import Final
 
@@ -19,6 +18,7 @@ from quorumbook.cluster.runtime.catalogue.play_tables import read_settings
 from quorumbook.cluster.runtime.catalogue.questions import NewQuestion
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.views.amounts import money_text
+from quorumbook.config import clocks
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC, NANOSECONDS_PER_SECOND
 
 DAYS: Final = 30
@@ -104,7 +104,7 @@ def require_refund_allowed(transaction: Transaction, by: bytes) -> None:
 
 
 def _period_start_ns() -> int:
-    return time.time_ns() - DAYS * 86_400 * NANOSECONDS_PER_SECOND
+    return clocks.time_ns() - DAYS * 86_400 * NANOSECONDS_PER_SECOND
 
 
 def _total(gifts: Iterable[Request]) -> int:

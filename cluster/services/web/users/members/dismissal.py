@@ -1,6 +1,5 @@
 """Ends what a moderator has started, in the transaction that takes their rights."""
 
-import time
 from collections.abc import Collection, Iterable
 from typing import Final
 
@@ -12,6 +11,7 @@ from quorumbook.cluster.runtime.catalogue.questions import CHALLENGE_SECONDS_MAX
 from quorumbook.cluster.runtime.catalogue.webhook import set_webhook
 from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.config import clocks
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _MUST_FINISH: Final = frozenset({"ban", "unban", "forget", "suspend"})
@@ -56,7 +56,7 @@ def end_unfinished_work(
         if one.asked_by == address and _can_be_dropped(one):
             ended = one._replace(state="failed", reason=tables.RIGHTS_ENDED)
             tables.update_request(transaction, one, ended)
-    since_ns = time.time_ns() - _LONGEST_WAIT_NS
+    since_ns = clocks.time_ns() - _LONGEST_WAIT_NS
     for action in DECISIONS:
         for one in tables.requests_by(transaction, address, action, since_ns):
             if _is_unpaid(transaction, one, unsettled):

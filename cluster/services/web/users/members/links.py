@@ -7,7 +7,6 @@ With real money, a row in the database must never be enough to gain access to an
 
 import hashlib
 import secrets
-import time
 from typing import Final, Literal, NamedTuple
 
 from quorumbook.client.history.database import Transaction
@@ -17,6 +16,7 @@ from quorumbook.cluster.runtime.catalogue.moderation_tables import add_request, 
 from quorumbook.cluster.runtime.catalogue.store import now_ms
 from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.cluster.services.web.users.login.tables import KEYS, LOGINS
+from quorumbook.config import clocks
 
 LinkKind = Literal["device", "recovery", "founder"]
 LASTS_MS: Final[dict[LinkKind, int]] = {
@@ -118,7 +118,7 @@ def end_access(transaction: Transaction, address: bytes, *, but_link: str = "") 
     _set_wallet(transaction, address, address, has_ended=True)
     transaction.execute(
         "UPDATE web_member_wallets SET has_ended = 1, changed_ns = ? WHERE address = ?",
-        (time.time_ns(), address),
+        (clocks.time_ns(), address),
     )
     statement = "DELETE FROM web_member_links WHERE address = ? AND digest <> ?"
     transaction.execute(statement, (address, _digest(but_link)))
@@ -162,7 +162,7 @@ def _set_wallet(
     transaction: Transaction, wallet: bytes, address: bytes, *, has_ended: bool
 ) -> None:
     columns = ("wallet", "address", "has_ended", "changed_ns")
-    row = (wallet, address, int(has_ended), time.time_ns())
+    row = (wallet, address, int(has_ended), clocks.time_ns())
     transaction.upsert("web_member_wallets", columns, [row], key=("wallet",))
 
 

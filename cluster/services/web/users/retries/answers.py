@@ -1,7 +1,6 @@
 """The in-memory idempotency cache of a web process: a repeated request gets the first answer."""
 
 import asyncio
-import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import Any, Final
@@ -10,6 +9,7 @@ import msgspec
 
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, WaitingFor
 from quorumbook.cluster.services.web.transport.http.problems import REJECTED, UNKNOWN, Problem
+from quorumbook.config import clocks
 
 WINDOW_SECONDS: Final = 130.0
 """How long a request is remembered at least. The longest-lived signature is valid for 120 s."""
@@ -108,7 +108,7 @@ class Idempotency:
     Orders also run once when the next request reaches another process: see `earlier_orders`.
     """
 
-    def __init__(self, kept: int = KEPT, clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, kept: int = KEPT, clock: Callable[[], float] = clocks.monotonic) -> None:
         """Remember all requests of the window, and older ones up to a total of `kept`."""
         self._running: dict[Name, _Running] = {}
         self._outcomes: _Recent[Name, _Outcome] = _Recent(kept, clock)

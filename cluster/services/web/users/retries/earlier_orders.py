@@ -1,7 +1,6 @@
 """Finds the first answer to an order that comes again, by its client order id."""
 
 import asyncio
-import time
 from typing import Final
 
 import msgspec
@@ -18,6 +17,7 @@ from quorumbook.cluster.services.web.users.retries.order_feed import OrderFeed
 from quorumbook.cluster.services.web.users.retries.past_orders import PastOrder, PastOrders
 from quorumbook.cluster.services.web.views.meaning import Order
 from quorumbook.cluster.services.web.views.order_views import Placed, fills_money
+from quorumbook.config import clocks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
@@ -142,7 +142,7 @@ async def order_since(
     """Return that order as its events show it so far. Raises the same."""
     await feed.learn_all()
     past = feed.recent_orders.get(name)
-    if past is None and time.time_ns() - since_ns > WINDOW_SECONDS * NANOSECONDS_PER_SECOND:
+    if past is None and clocks.time_ns() - since_ns > WINDOW_SECONDS * NANOSECONDS_PER_SECOND:
         past = await _older_order(exchange, feed, name, since_ns)
     return past
 

@@ -5,7 +5,6 @@ default. At the allowed rate that is half a second, so web processes remember or
 """
 
 import asyncio
-import time
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from typing import Final
 
@@ -13,6 +12,7 @@ from quorumbook.client import NewOrder
 from quorumbook.client.event_types.events import Event
 from quorumbook.cluster.services.web.users.retries.answers import WINDOW_SECONDS
 from quorumbook.cluster.services.web.users.retries.past_orders import PastOrders
+from quorumbook.config import clocks
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND
 
 _WINDOW_NS: Final = int(WINDOW_SECONDS * NANOSECONDS_PER_SECOND)
@@ -31,7 +31,7 @@ class RecentOrders:
         """Begin after this sequence of the account's stream."""
         self._first_sequence = sequence
         self._read = read
-        self._began_ns = time.time_ns()
+        self._began_ns = clocks.time_ns()
         self._orders: Final = PastOrders()
         self.get: Final = self._orders.get
         """Returns the newest order with a client order id."""
@@ -55,7 +55,7 @@ class RecentOrders:
     @property
     def are_all_own(self) -> bool:
         """Whether the whole window is known, and all of it came through this process."""
-        start_ns = time.time_ns() - _WINDOW_NS
+        start_ns = clocks.time_ns() - _WINDOW_NS
         return (self._is_loaded or self._began_ns < start_ns) and self._foreign_ns <= start_ns
 
     @property
@@ -80,7 +80,7 @@ class RecentOrders:
 
     def note_sent(self, client_order_id: int | None) -> None:
         """Note that this process sends an order."""
-        self._sent[client_order_id or 0] = time.time_ns()
+        self._sent[client_order_id or 0] = clocks.time_ns()
         if self._sweep is None:
             self._plan_sweep()
 
@@ -93,7 +93,7 @@ class RecentOrders:
         for client_order_id, order in self._orders.add(events):
             order.is_own = self._sent.pop(client_order_id, None) is not None
             if not order.is_own:
-                self._foreign_ns = time.time_ns()
+                self._foreign_ns = clocks.time_ns()
         self._plan_sweep()
 
     async def load(self) -> None:
@@ -118,7 +118,7 @@ class RecentOrders:
         earlier = PastOrders(events)
         earlier.remove_before(start_ns)
         if earlier:
-            self._foreign_ns = time.time_ns()
+            self._foreign_ns = clocks.time_ns()
         self._orders.add_earlier(earlier)
         self._is_loaded = True
         self._plan_sweep()
@@ -140,4 +140,4 @@ class RecentOrders:
 
 
 def _window_start() -> int:
-    return time.time_ns() - _WINDOW_NS
+    return clocks.time_ns() - _WINDOW_NS

@@ -7,7 +7,6 @@ claims its key before it is sent.
 
 import asyncio
 import secrets
-import time
 from collections import deque
 from collections.abc import Sequence
 from contextlib import suppress
@@ -19,6 +18,7 @@ import structlog
 from quorumbook.client.history.database import DatabaseError, Transaction
 from quorumbook.cluster.runtime.catalogue.store import Store
 from quorumbook.cluster.services.web.users.retries.answers import WINDOW_SECONDS
+from quorumbook.config import clocks
 
 READ_SECONDS: Final = 0.5
 """After this, a request goes on without the database."""
@@ -45,11 +45,11 @@ class SharedRequests:
     @property
     def is_available(self) -> bool:
         """Whether the last reads have succeeded."""
-        return time.monotonic() - self._failed_at > _FAILURE_PAUSE_SECONDS
+        return clocks.monotonic() - self._failed_at > _FAILURE_PAUSE_SECONDS
 
     def add(self, name: str, content: str) -> None:
         """Store a text under a name soon, unless the name has one."""
-        self._waiting.append((name, content, int(time.time() + WINDOW_SECONDS)))
+        self._waiting.append((name, content, int(clocks.time() + WINDOW_SECONDS)))
         self._has_rows.set()
 
     async def find(self, names: Sequence[str], *, is_patient: bool = False) -> str | None:
@@ -61,12 +61,12 @@ class SharedRequests:
             return None
         places = ", ".join("?" * len(names))
         query = f"SELECT content FROM web_requests WHERE name IN ({places}) AND expires_at >= ?"  # noqa: S608 - only placeholders
-        values = (*names, int(time.time()))
+        values = (*names, int(clocks.time()))
         with suppress(DatabaseError, TimeoutError):
             async with asyncio.timeout(PATIENT_SECONDS if is_patient else READ_SECONDS):
                 row = await self._store.read(lambda one: one.row(query, values))
             return row[0] if row else None
-        self._failed_at = time.monotonic()
+        self._failed_at = clocks.monotonic()
         return None
 
     async def claim(self, names: Sequence[str]) -> bool:
@@ -87,7 +87,7 @@ class SharedRequests:
         while True:
             await self._has_rows.wait()
             self._has_rows.clear()
-            now = time.time()
+            now = clocks.time()
             rows = [one for one in self._waiting if one[2] > now]
             self._waiting.clear()
             try:
@@ -105,7 +105,7 @@ class SharedRequests:
 
 
 def _write(rows: list[_Row], transaction: Transaction) -> None:
-    transaction.execute("DELETE FROM web_requests WHERE expires_at < ?", (int(time.time()),))
+    transaction.execute("DELETE FROM web_requests WHERE expires_at < ?", (int(clocks.time()),))
     transaction.execute_many(
         "INSERT INTO web_requests VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
         sorted(rows),  # One order of locks in all processes.
@@ -114,7 +114,7 @@ def _write(rows: list[_Row], transaction: Transaction) -> None:
 
 def _claim(names: list[str], transaction: Transaction) -> bool:
     mark = secrets.token_hex(8)
-    _write([(name, mark, int(time.time() + WINDOW_SECONDS)) for name in names], transaction)
+    _write([(name, mark, int(clocks.time() + WINDOW_SECONDS)) for name in names], transaction)
     query = "SELECT content FROM web_requests WHERE name = ?"
     own = [(name,) for name in names if transaction.row(query, (name,)) == (mark,)]
     if len(own) < len(names):  # Nothing is sent, so a retry with a new signature must still work.

@@ -1,7 +1,6 @@
 """Who calls: a wallet that has logged in, by the token in the Authorization header."""
 
 import hmac
-import time
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
 from typing import Any, Final
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.web.api.serving.operations import Access, Calle
 from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.cluster.services.web.users.login.forkast_texts import check_text
 from quorumbook.cluster.services.web.users.login.server_key import ServerKey
+from quorumbook.config import clocks
 
 TOKEN_SECONDS: Final = 86_400
 _HEADER: Final = {"alg": "HS256", "typ": "JWT"}
@@ -53,7 +53,7 @@ class ForkastEndpoint(Endpoint):
 
 def make_token(key: ServerKey, address: bytes, cluster: bytes, text: int = 1) -> str:
     """Return a token (JWT) for a wallet, which works for a day."""
-    claims = _Claims(address.hex(), int(time.time()) + TOKEN_SECONDS, cluster.hex(), text)
+    claims = _Claims(address.hex(), int(clocks.time()) + TOKEN_SECONDS, cluster.hex(), text)
     said = f"{_part(_HEADER)}.{_part(claims)}"
     return f"{said}.{_signature(key, said)}"
 
@@ -63,7 +63,7 @@ def read_token(key: ServerKey, token: str, cluster: bytes) -> tuple[bytes, int]:
     said, _, signature = token.rpartition(".")
     if hmac.compare_digest(signature.encode(), _signature(key, said).encode()):
         claims = msgspec.json.decode(_bytes(said.partition(".")[2]), type=_Claims)
-        if claims.exp > time.time() and claims.aud in {"", cluster.hex()}:
+        if claims.exp > clocks.time() and claims.aud in {"", cluster.hex()}:
             return bytes.fromhex(claims.sub), claims.text
     raise Problem(401, "token_invalid", "the access token has ended: log in again")
 

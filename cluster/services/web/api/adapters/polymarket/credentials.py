@@ -6,7 +6,6 @@ reads: what a wallet signs to log in names no exchange, so another one could use
 """
 
 import hmac
-import time
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
 from typing import Final
@@ -25,6 +24,7 @@ from quorumbook.cluster.services.web.api.serving.operations import Access, Calle
 from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.cluster.services.web.users.login.exchange_orders import signer_of
 from quorumbook.cluster.services.web.users.login.logins import ApiKey
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import checksummed
 
 CLOCK_SECONDS_MAX: Final = 60
@@ -105,7 +105,7 @@ async def identify_holder(services: Services, name: str, passphrase: str, peer: 
     if not hmac.compare_digest(_passphrase(services, name).encode(), passphrase.encode()):
         raise unauthorized()
     # Whether the key still counts is asked as for any request of the server's own API.
-    now = str(time.time_ns() // 1_000_000).encode()
+    now = str(clocks.time_ns() // 1_000_000).encode()
     secret = services.logins.secret_of(name).encode()
     headers = {
         b"x-api-key": name.encode("latin-1"),
@@ -146,7 +146,7 @@ def _signature(secret: bytes, content: bytes) -> bytes:
 
 def _check_time(timestamp: str) -> None:
     is_time = timestamp.isascii() and timestamp.isdigit() and len(timestamp) < 12
-    if not is_time or abs(int(timestamp) - time.time()) > CLOCK_SECONDS_MAX:
+    if not is_time or abs(int(timestamp) - clocks.time()) > CLOCK_SECONDS_MAX:
         raise Problem(
             401,
             "timestamp_invalid",

@@ -1,6 +1,5 @@
 """Sorts events and markets for Polymarket's Gamma API."""
 
-import time
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
@@ -18,6 +17,7 @@ from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.exchange.venue.past import DAY_NS
 from quorumbook.cluster.services.web.transport.fairness.long_work import parts_of
 from quorumbook.cluster.services.web.transport.http.problems import invalid
+from quorumbook.config import clocks
 
 Place = tuple[int, ...]
 """The values that a row is sorted by, and then its ID."""
@@ -102,7 +102,7 @@ class Order(NamedTuple):
 
 
 async def _load_day_lots(services: Services, rows: Sequence[Row]) -> None:
-    since_ns, markets = time.time_ns() - DAY_NS, [one for row in rows for one in row.markets]
+    since_ns, markets = clocks.time_ns() - DAY_NS, [one for row in rows for one in row.markets]
     await services.history_lag.require_markets(markets)
     lots = await services.past.ask_if_recorded(lambda past: past.volumes(markets, since_ns))
     if lots is None:

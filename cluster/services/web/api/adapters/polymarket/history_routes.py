@@ -1,6 +1,5 @@
 """Past prices of tokens."""
 
-import time
 from collections.abc import Mapping, Sequence
 from typing import Annotated, Any, Final, Literal, NamedTuple
 
@@ -22,6 +21,7 @@ from quorumbook.cluster.services.web.api.serving.operations import (
     Weight,
 )
 from quorumbook.cluster.services.web.transport.http.problems import invalid
+from quorumbook.config import clocks
 from quorumbook.node.domain.units import NANOSECONDS_PER_SECOND, PRICE_SCALE
 
 operations: Final = Operations("Polymarket: history")
@@ -132,7 +132,7 @@ async def list_prices(call: Call, query: DataQuery) -> dict[str, Any]:
         raise invalid("as_of", "name a moment or a period, not both")
     start, end = query.start, query.end
     if query.as_of is not None:
-        start = end = min(query.as_of, time.time())
+        start = end = min(query.as_of, clocks.time())
     period = (query.interval, start, end)
     ((points, step),) = await _prices(call.services, [query.token_id], period, query.bucket_seconds)
     after = read_number(query.cursor)
@@ -151,7 +151,7 @@ async def _prices(
     step: int,
 ) -> list[_Prices]:
     """Return the prices of each token in an interval, or between a start and an end."""
-    (interval, start, until), now = period, int(time.time())
+    (interval, start, until), now = period, int(clocks.time())
     end = now if until is None else int(min(until, now))
     is_whole_life = start is None and interval not in _PERIODS
     begin = end - _PERIODS.get(interval, end) if start is None else int(start)

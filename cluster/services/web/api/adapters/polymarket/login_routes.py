@@ -1,6 +1,5 @@
 """The time, and API keys."""
 
-import time
 from typing import Final
 
 import msgspec
@@ -13,6 +12,7 @@ from quorumbook.cluster.services.web.api.adapters.polymarket.credentials import 
 )
 from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations, Weight
 from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.config import clocks
 
 operations: Final = Operations("Polymarket: logins")
 
@@ -61,7 +61,7 @@ async def get_ok_again(call: Call) -> str:
 async def get_time(call: Call) -> int:
     """Get the time in seconds."""
     del call
-    return int(time.time())
+    return int(clocks.time())
 
 
 @operations.get("/polymarket/version", skips_queue=True)

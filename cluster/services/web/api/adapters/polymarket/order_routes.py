@@ -1,7 +1,6 @@
 """Orders: place and cancel."""
 
 import asyncio
-import time
 from collections.abc import Awaitable, Iterable
 from contextlib import suppress
 from functools import partial
@@ -55,6 +54,7 @@ from quorumbook.cluster.services.web.views.amounts import SHARES_PLACES, read_am
 from quorumbook.cluster.services.web.views.meaning import OrderTerms
 from quorumbook.cluster.services.web.views.order_tags import endless_expiry, signed_expiry
 from quorumbook.cluster.services.web.views.order_views import Placed
+from quorumbook.config import clocks
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import BPS_SCALE, NANOSECONDS_PER_SECOND
@@ -151,7 +151,7 @@ class OrdersOf(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 async def post_order(call: Call, body: PostedOrder) -> PlacedOrder:
     """Place an order. The same signed order runs once, however often it is sent."""
     _add_rate_headers(call, 1)
-    answer_by = time.monotonic() + ANSWER_SECONDS
+    answer_by = clocks.monotonic() + ANSWER_SECONDS
     return await _run(call, await _read(call, body, answer_by), answer_by)
 
 
@@ -162,7 +162,7 @@ async def post_orders(
     """Place several orders, in their order. One that is rejected stops none of the others."""
     _add_rate_headers(call, len(body))
     call.use(Quota.WRITES, len(body) - 1)
-    answer_by = time.monotonic() + ANSWER_SECONDS
+    answer_by = clocks.monotonic() + ANSWER_SECONDS
     read = await gather_in_parts(lambda one: _attempt(_read(call, one, answer_by)), body, 1)
     if call.unsent is not None:
         call.unsent.parts = sum(not isinstance(one, Problem) for one in read)
@@ -261,7 +261,7 @@ async def _expected_fee(call: Call, known: KnownMarket, terms: OrderTerms, until
     """Return the fee of a buy at the prices of the book, or without an answer at its limit."""
     services, fills = call.services, []
     with suppress(ClientError, TimeoutError):
-        async with asyncio.timeout(until - time.monotonic()):
+        async with asyncio.timeout(until - clocks.monotonic()):
             preview = await services.exchange.client.queries.preview(
                 *(terms.market, terms.intent, terms.price),
                 spend=terms.spend + terms.spend * known.fee_bps // BPS_SCALE,

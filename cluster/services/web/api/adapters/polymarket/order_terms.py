@@ -4,7 +4,6 @@ A signed order names two amounts, what is given and what is taken, in millionths
 them with floating-point numbers, so they may be off by one unit of what they round to.
 """
 
-import time
 from collections.abc import Sequence
 from typing import Final, Literal
 
@@ -15,6 +14,7 @@ from quorumbook.cluster.services.web.api.adapters.polymarket.typed_data import S
 from quorumbook.cluster.services.web.transport.http.problems import Problem
 from quorumbook.cluster.services.web.users.retries import client_order_id_of
 from quorumbook.cluster.services.web.views.meaning import Expiration, OrderTerms, signed_terms
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import TimeInForce
 from quorumbook.node.domain.units import FEE_SCALE, PRICE_SCALE
 
@@ -93,7 +93,7 @@ def taker_fee(known: KnownMarket, bought: Sequence[tuple[int, int]]) -> int:
 
 
 def _age(timestamp_ms: int) -> int:
-    return abs(timestamp_ms // 1_000 - int(time.time()))
+    return abs(timestamp_ms // 1_000 - int(clocks.time()))
 
 
 def _price(money: int, shares: int, tick: int) -> int:

@@ -1,6 +1,5 @@
 """Order books and prices of tokens."""
 
-import time
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from functools import partial
@@ -33,6 +32,7 @@ from quorumbook.cluster.services.web.exchange.venue.market_feed import MarketFee
 from quorumbook.cluster.services.web.transport.fairness.long_work import gather_in_parts, next_turn
 from quorumbook.cluster.services.web.transport.http.problems import Problem, invalid
 from quorumbook.cluster.services.web.views.amounts import price_text, shares_text, write_amount
+from quorumbook.config import clocks
 from quorumbook.node.domain.terms import BID
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -296,7 +296,7 @@ def summarize(
     summary = BookSummary(
         condition_text(token.market),
         token_text(services.key, token),
-        str(time.time_ns() // 1_000_000),
+        str(clocks.time_ns() // 1_000_000),
         "",
         _levels(token, bids, falls=False),
         _levels(token, asks, falls=True),

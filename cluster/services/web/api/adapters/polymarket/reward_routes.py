@@ -1,7 +1,6 @@
 """Liquidity rewards: pools, what an account has earned, and whether its orders score."""
 
 import datetime as dt
-import time
 from collections.abc import Mapping
 from typing import Annotated, Final, Literal
 
@@ -45,6 +44,7 @@ from quorumbook.cluster.services.web.api.serving.operations import Access, Call,
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.transport.fairness.long_work import gather_in_parts
 from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.config import clocks
 from quorumbook.contracts.addresses import checksummed
 from quorumbook.node.domain.terms import MarketState, OrderGroupState
 
@@ -135,7 +135,7 @@ async def get_total_earnings(call: Call, query: DayQuery) -> list[Json]:
 async def get_percentages(call: Call, query: UserQuery) -> dict[str, float]:
     """Get the account's part of each pool today so far."""
     del query
-    earnings = await _earnings(call, day_of(time.time_ns()))
+    earnings = await _earnings(call, day_of(clocks.time_ns()))
     return {condition_text(market): _percent(one) for market, one in earnings.items()}
 
 
@@ -178,7 +178,7 @@ async def get_orders_scoring(
     terms = services.rewards.terms
     if not terms.pools or call.caller.address in terms.excluded:
         return dict.fromkeys(body, False)
-    now_ns = time.time_ns()
+    now_ns = clocks.time_ns()
     rooms = [
         one.limit - one.filled(now_ns)
         for one in await queries.order_groups(call.account)

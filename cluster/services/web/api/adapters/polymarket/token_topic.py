@@ -1,7 +1,6 @@
 """The public stream of a token: each message is written once, for all who follow."""
 
 import secrets
-import time
 from typing import Final
 
 from msgspec.json import encode
@@ -23,6 +22,7 @@ from quorumbook.cluster.services.web.api.stream.topics import Follower, Topic
 from quorumbook.cluster.services.web.exchange.venue.market_feed import Change, MarketFeed
 from quorumbook.cluster.services.web.views.amounts import PRICE_PLACES, price_text, read_amount
 from quorumbook.cluster.services.web.views.market_views import Trade
+from quorumbook.config import clocks
 from quorumbook.node.domain.units import PRICE_SCALE
 
 
@@ -190,4 +190,4 @@ class TokenTopics:
 
 def now_text() -> str:
     """Return the time as messages have it, in ms."""
-    return str(time.time_ns() // 1_000_000)
+    return str(clocks.time_ns() // 1_000_000)
