@@ -89,7 +89,7 @@ def requirements(
     def chosen(names: set[str]) -> list[str]:
         return [one for one in needed if re.split(r"[^\w-]", one)[0] in names]
 
-    own = {name: list(extras[name]) for name in ("agent", "postgresql")}
+    own = {name: list(extras[name]) for name in ("agent", "parquet", "postgresql")}
     return [*chosen(NEEDED), *WEB], {"wallet": [*chosen(WALLET), KECCAK], **own}
 
 
