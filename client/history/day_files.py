@@ -29,7 +29,9 @@ BATCH_ROWS: Final = 65_536
 _FIRST_DAY: Final = date(1970, 1, 1)
 _TEXTS: Final = ("kind", "side", "terms")
 _NAME: Final = re.compile(
-    r"(\d{4}-\d\d-\d\d)-([0-9a-f]{16})-([1-9]\d{0,5})-of-([1-9]\d{0,5})\.parquet", re.ASCII
+    # Nanoseconds since 1970 fit into 64 bits only in these centuries.
+    r"((?:19|20|21)\d\d-\d\d-\d\d)-([0-9a-f]{16})-([1-9]\d{0,5})-of-([1-9]\d{0,5})\.parquet",
+    re.ASCII,
 )
 
 

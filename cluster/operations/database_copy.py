@@ -22,8 +22,9 @@ from quorumbook.cluster.services.history.partitions import Partitions
 _CHANGE_LOG: Final = "web_changes"
 """Each database writes its own, with triggers."""
 _ROWS: Final = 2_000
-_PICTURES: Final = 50
-"""So many rows, or so many pictures, are in memory at a time."""
+_LARGE_ROWS: Final = 50
+"""So many rows, or so many of the tables with files, are in memory at a time."""
+_WITH_FILES: Final = (PICTURES, "history_days", "history_day_chunks")
 _COLUMNS: Final = {
     "sqlite": "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c "
     "WHERE t.type = 'table' ORDER BY t.name, c.cid",
@@ -114,7 +115,7 @@ def _copy(source: Database, target: Database) -> None:
         for table, columns in tables.items():
             writing.execute(f"DELETE FROM {table}")  # noqa: S608 - names from the program
             query = f"SELECT {', '.join(columns)} FROM {table}"  # noqa: S608
-            for rows in reading.iterate(query, size=_PICTURES if table == PICTURES else _ROWS):
+            for rows in reading.iterate(query, size=_LARGE_ROWS if table in _WITH_FILES else _ROWS):
                 if table in PARTITIONED:
                     stamp = columns.index("stamp_ns")
                     for day in sorted({row[stamp] // DAY_NS for row in rows}):

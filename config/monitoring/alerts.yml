@@ -423,6 +423,15 @@ groups:
           summary: "The nodes have deleted events that the history lacks: run `quorumbook history rebuild` on the recorder's server"
           runbook_url: docs/on-call/servers.md#fill-a-gap
 
+      - alert: QuorumbookHistoryDaysMissing
+        # A day with a billion events may need hours.
+        expr: quorumbook_history_day_failing == 1 or quorumbook_history_day_lag_seconds > 4 * 3600
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The recorder {{ $labels.instance }} does not make the files of finished days"
+          runbook_url: docs/on-call/servers.md#the-days-files-are-missing
+
       - alert: QuorumbookHistoryNotExported
         expr: quorumbook_history_exporter_lag_seconds > 60
         for: 1m

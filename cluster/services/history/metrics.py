@@ -8,6 +8,7 @@ from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
 from quorumbook.cluster.runtime.service.metric_tables import counters, gauges
+from quorumbook.cluster.services.history.day_keeper import DayKeeper
 from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
 
 PREFIX: Final = "quorumbook_history"
@@ -21,16 +22,16 @@ def _lateness(seconds: float) -> str:
 class RecorderMetrics(Collector):
     """Reads the progress of a recorder whenever Prometheus asks."""
 
-    def __init__(self, progress: Progress) -> None:
-        """Read `progress`."""
+    def __init__(self, progress: Progress, days: DayKeeper) -> None:
+        """Read `progress`, and that of the days' files."""
         self._progress = progress
+        self._days = days
         self._process = ProcessCollector(registry=None)
 
     def trouble(self) -> str:
         """Return why the process is not healthy; "" if it is."""
-        return self._progress.trouble or _lateness(
-            self._progress.lag_seconds if self._progress.is_recording else 0
-        )
+        lag_seconds = self._progress.lag_seconds if self._progress.is_recording else 0
+        return self._progress.trouble or _lateness(lag_seconds) or self._days.trouble()
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; the pages of metrics are made from their help texts."""
@@ -43,12 +44,24 @@ class RecorderMetrics(Collector):
             ("lag_seconds", "How long the database has been behind", now.lag_seconds),
             ("delay_seconds", "How late the newest event was recorded", now.delay_seconds),
             ("gap", "1 if the nodes have deleted events that the database lacks", now.has_gap),
+            (
+                "day_failing",
+                "1 if making a day's files fails repeatedly",
+                bool(self._days.trouble()),
+            ),
+            (
+                "day_lag_seconds",
+                "How long a day has been over, without any day getting its files",
+                self._days.lag_seconds,
+            ),
         )
         yield from counters(
             PREFIX,
             ("events", "Events recorded", now.events),
             ("transactions", "Transactions committed", now.transactions),
             ("failures", "Interruptions, by the part that failed", "part", now.failures),
+            ("days", "Days whose files were made", self._days.made),
+            ("day_failures", "Failed attempts to make a day's files", self._days.failures),
         )
         yield from self._process.collect()
 

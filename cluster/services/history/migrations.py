@@ -4,6 +4,7 @@ from typing import Final
 
 from quorumbook.client.history import (
     activity,
+    days,
     ended_orders,
     parlays,
     proposals,
@@ -25,5 +26,6 @@ MIGRATIONS: Final[Migrations] = {
     "history_proposals": (proposals.create_tables,),
     "history_ended_orders": (ended_orders.create_tables,),
     "history_expiry": (expiry.create_tables,),
+    "history_days": (days.create_tables,),
 }
 """A new group goes at the end. Its name begins with `history_`, so the recorder may record it."""

@@ -1,5 +1,6 @@
 """The processes of a recorder and a publisher."""
 
+import asyncio
 import gc
 import sys
 from functools import partial
@@ -13,6 +14,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.service.running import until_stopped
 from quorumbook.cluster.runtime.service.source import Source
+from quorumbook.cluster.services.history.day_keeper import DayKeeper
 from quorumbook.cluster.services.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.services.history.progress import PublisherProgress
 from quorumbook.cluster.services.history.publisher import BrokerSetupError, keep_publishing
@@ -37,7 +39,17 @@ async def run(source: Source, address: str, metrics: Address | None) -> None:
     sys.setswitchinterval(_SWITCH_SECONDS)
     gc.set_threshold(_YOUNG_OBJECTS)
     recorder = Recorder(address, source.reader)
-    await until_stopped(recorder.run, RecorderMetrics(recorder.progress), metrics)
+    days = DayKeeper(address, recorder.progress)
+
+    async def work() -> None:
+        keeping = asyncio.create_task(days.run())
+        try:
+            await recorder.run()
+        finally:
+            keeping.cancel()
+            await asyncio.wait([keeping])
+
+    await until_stopped(work, RecorderMetrics(recorder.progress, days), metrics)
     _log.info("history_stopped", log_index=recorder.progress.recorded_index)
 
 

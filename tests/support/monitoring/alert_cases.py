@@ -315,6 +315,7 @@ CASES: Final[dict[str, Case]] = {
     },
     "QuorumbookHistoryStopped": {f"quorumbook_history_recording{{{_RECORDER}}}": gauge(1, 0)},
     "QuorumbookHistoryGap": {f"quorumbook_history_gap{{{_RECORDER}}}": gauge(0, 1)},
+    "QuorumbookHistoryDaysMissing": {f"quorumbook_history_day_failing{{{_RECORDER}}}": gauge(0, 1)},
     "QuorumbookHistoryNotExported": {
         f"quorumbook_history_exporter_lag_seconds{{{_RECORDER}}}": gauge(1, 90)
     },

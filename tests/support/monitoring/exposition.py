@@ -26,6 +26,7 @@ from quorumbook.cluster.runtime.service.provider_metrics import ProviderMetrics
 from quorumbook.cluster.runtime.service.steps import StepMetrics
 from quorumbook.cluster.services.backups.metrics import BackupMetrics
 from quorumbook.cluster.services.backups.schedule import Periods, Schedule
+from quorumbook.cluster.services.history.day_keeper import DayKeeper
 from quorumbook.cluster.services.history.exporter import Exporter
 from quorumbook.cluster.services.history.metrics import PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
@@ -88,7 +89,7 @@ def collectors(folder: Path) -> dict[str, list[Any]]:
         "Every background program": [StepMetrics()],
         "Every program with chain providers": [ProviderMetrics({"": Health("localhost")})],
         "Recorders and publishers": [
-            RecorderMetrics(Progress()),
+            RecorderMetrics(Progress(), DayKeeper("", Progress())),
             PublisherMetrics(PublisherProgress()),
         ],
         "Exporters": [Exporter()],

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from quorumbook.cluster.services.history.day_keeper import DayKeeper
 from quorumbook.cluster.services.history.exporter import Exporter
 from quorumbook.cluster.services.history.metrics import PREFIX, PublisherMetrics, RecorderMetrics
 from quorumbook.cluster.services.history.progress import Progress, PublisherProgress
@@ -38,7 +39,11 @@ def test_history_docs_example_prints_fills_and_profit(
 
 
 def test_history_docs_list_every_metric() -> None:
-    collectors = RecorderMetrics(Progress()), PublisherMetrics(PublisherProgress()), Exporter()
+    collectors = (
+        RecorderMetrics(Progress(), DayKeeper("", Progress())),
+        PublisherMetrics(PublisherProgress()),
+        Exporter(),
+    )
     found = [one for collector in collectors for one in collector.collect()]
     families = [one for one in found if one.name.startswith(PREFIX)]
     names = [one.name + ("_total" if one.type == "counter" else "") for one in families]
