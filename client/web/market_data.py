@@ -1,25 +1,34 @@
 """The public part of the web client: markets, books and past prices."""
 
+import asyncio
 import re
 from collections.abc import AsyncGenerator, Iterable
-from contextlib import aclosing
+from contextlib import aclosing, nullcontext
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
-from typing import Final, Literal
+from os import PathLike
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, Final, Literal
 
 from quorumbook.client.errors import ArgumentError
+from quorumbook.client.history.day_files import read_table, require_pyarrow
 from quorumbook.client.search_words import fold
 from quorumbook.client.web import answers
 from quorumbook.client.web.addresses import origin_of
+from quorumbook.client.web.day_downloads import download_days
 from quorumbook.client.web.requests import ApiKey, Json, WebApi, connect
 from quorumbook.client.web.streams import Channel, WatchedBook, whole_books
 from quorumbook.client.web.values import (
     Listing,
     Moment,
     Time,
+    day_start,
     given,
     milliseconds,
     or_none,
+    period,
     read,
     whole,
 )
@@ -138,9 +147,56 @@ class MarketData:
         found = await self._api.get(f"{await self._path(market)}/past-book", **query)
         return read(found, answers.PastBook)
 
-    async def trades(self, market: MarketName, limit: int | None = None) -> Listing[answers.Trade]:
-        """Return a market's trades, the newest first."""
-        return await self._list(f"{await self._path(market)}/trades", answers.Trade, limit, {})
+    async def trades(
+        self,
+        market: MarketName,
+        limit: int | None = None,
+        *,
+        since: Moment | None = None,
+        until: Moment | None = None,
+    ) -> Listing[answers.Trade]:
+        """Return a market's trades from `since` on and before `until`, the newest first."""
+        query = period(since, until)
+        return await self._list(f"{await self._path(market)}/trades", answers.Trade, limit, query)
+
+    async def days(
+        self, since: Moment | date | None = None, until: Moment | date | None = None
+    ) -> Listing[answers.MarketDay]:
+        """Return the finished days from `since` on and before `until`, with their files."""
+        query = period(day_start(since), day_start(until))
+        return await self._list("/v1/days", answers.MarketDay, None, query)
+
+    async def download_days(
+        self,
+        folder: str | PathLike[str],
+        since: Moment | date | None = None,
+        until: Moment | date | None = None,
+    ) -> list[Path]:
+        """Save those days' Parquet files in a folder, and return them in the order of the log.
+
+        It fetches only what the folder lacks, and deletes files that a restore has replaced. Also
+        raises OSError.
+        """
+        return await download_days(self._api, await self.days(since, until), Path(folder))
+
+    async def market_data(
+        self,
+        since: Moment | date,
+        until: Moment | date | None = None,
+        *,
+        markets: Iterable[MarketName] | None = None,
+        folder: str | PathLike[str] | None = None,
+    ) -> Any:  # noqa: ANN401 - pyarrow is optional
+        """Return those days' trades and depth changes as one `pyarrow.Table`.
+
+        It has whole days, because each begins with the books. A `folder` keeps the files for the
+        next call. Also raises OSError, and DayFilesError without the extra `parquet`.
+        """
+        require_pyarrow()
+        numbers = None if markets is None else [await self._number(one) for one in markets]
+        with TemporaryDirectory() if folder is None else nullcontext(folder) as place:
+            paths = await self.download_days(place, since, until)
+            return await asyncio.to_thread(read_table, paths, numbers)
 
     async def candles(
         self,

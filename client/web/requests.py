@@ -4,6 +4,7 @@ import asyncio
 import hmac
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from http import HTTPStatus
 from ssl import SSLCertVerificationError
 from typing import Final, Self
 from urllib.parse import urlencode
@@ -193,12 +194,49 @@ class WebApi:
                     raise (error if error.is_from_engine else unknown or error) from None
                 await asyncio.sleep(pause)
 
+    async def read_range(self, path: str, offsets: range) -> bytes:
+        """Return some bytes of a file. Raises ApiError.
+
+        It waits for as long as a quota demands, because a long download is bound to use one up.
+        """
+        headers = {"Range": f"bytes={offsets[0]}-{offsets[-1]}", "Accept-Encoding": "identity"}
+        deadline = clocks.monotonic() + self.retry_seconds
+        while True:
+            try:
+                return self._part_in(await self._exchange("GET", path, b"", "", headers), offsets)
+            except ApiError as error:
+                pause = max(error.wait_seconds, PAUSE_SECONDS)
+                if error.code == "too_many_requests" and self.retry_seconds:
+                    deadline += pause
+                elif error.status == "rejected" or clocks.monotonic() + pause > deadline:
+                    raise
+                await asyncio.sleep(pause)
+
+    def _part_in(self, response: httpx2.Response, offsets: range) -> bytes:
+        if not response.is_success:
+            raise self._failure(response, is_write=False)
+        is_part = response.status_code == HTTPStatus.PARTIAL_CONTENT  # A proxy may ignore a range.
+        content = response.content if is_part else response.content[offsets.start :]
+        if not content:
+            raise ApiError("rejected", "answer_invalid", "the file is shorter than its index says")
+        return content
+
     async def _send_once(self, method: str, target: str, body: bytes, idempotency_key: str) -> Json:
-        if self.http.is_closed:
-            raise closed_error()
         headers = (
             {"Content-Type": "application/json", "Content-Length": str(len(body))} if body else {}
         )
+        response = await self._exchange(method, target, body, idempotency_key, headers)
+        if response.is_success and (answer := _decode(response.content)) is not None:
+            return answer
+        raise self._failure(response, is_write=bool(idempotency_key))
+
+    async def _exchange(
+        self, method: str, target: str, body: bytes, idempotency_key: str, own: Mapping[str, str]
+    ) -> httpx2.Response:
+        """Sign and send a request with some headers of its `own`. Raises ApiError."""
+        if self.http.is_closed:
+            raise closed_error()
+        headers = dict(own)
         if idempotency_key:
             headers["Idempotency-Key"] = idempotency_key
         headers |= signed_headers(self.key, method, target, body, idempotency_key)
@@ -208,23 +246,24 @@ class WebApi:
         try:
             # The pool's own limit holds for each read, and an answer can come byte by byte.
             async with asyncio.timeout(REQUEST_SECONDS):
-                response = await self.http.request(method, target, content=body, headers=headers)
+                return await self.http.request(method, target, content=body, headers=headers)
         except (httpx2.HTTPError, TimeoutError) as error:
             if distrust := certificate_error(error, str(self.http.base_url)):
                 raise distrust from None
             may_have_run = is_write and not isinstance(error, _NOT_SENT)
             raise self._no_answer(type(error).__name__, may_have_run=may_have_run) from None
+
+    def _failure(self, response: httpx2.Response, *, is_write: bool) -> ApiError:
+        """Return the error for an answer that is not the one that was asked for."""
         answer = _decode(response.content)
-        if answer is not None and response.is_success:
-            return answer
         if answer is not None and (problem := error_of(answer)):
-            raise problem
+            return problem
         cause = f"HTTP {response.status_code}"
         if response.status_code in PASSING_STATUSES:  # From a proxy.
             failure = self._no_answer(cause, may_have_run=is_write)
             failure.wait_seconds = retry_after_s(response.headers) or 0
-            raise failure
-        raise ApiError("rejected", "wrong_address", f"no web API at {self._address}: {cause}")
+            return failure
+        return ApiError("rejected", "wrong_address", f"no web API at {self._address}: {cause}")
 
     @property
     def _address(self) -> str:

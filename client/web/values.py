@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import fields
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal, InvalidOperation
 from typing import Any, Final, NamedTuple, SupportsIndex
 
@@ -131,6 +131,22 @@ def milliseconds(name: str, value: Moment) -> int:
     if value.tzinfo is None:
         raise ArgumentError(name, value, "a time with a zone, such as datetime.now(UTC)")
     return int((value - _EPOCH) // _MS)
+
+
+def period(since: Moment | None, until: Moment | None) -> Json:
+    """Return `from` and `to` of a query. Raises ArgumentError."""
+    times = {"from": ("since", or_none(since)), "to": ("until", or_none(until))}
+    return {
+        key: None if value is None else str(milliseconds(name, value))
+        for key, (name, value) in times.items()
+    }
+
+
+def day_start(value: Moment | date | None) -> Moment | None:
+    """Return the time at which a date begins in UTC, and any other value as it is."""
+    if isinstance(value, date) and not isinstance(value, datetime):
+        return datetime(value.year, value.month, value.day, tzinfo=UTC)
+    return value
 
 
 def is_missing(value: object) -> bool:

@@ -31,6 +31,7 @@ from quorumbook.client.web.values import (
     is_missing,
     milliseconds,
     or_none,
+    period,
     read,
     whole,
 )
@@ -222,15 +223,15 @@ class WebClient(MarketData):
 
         Both count from the account's opening. `portfolio` adds the gain on what is still held.
         """
-        query = {"from": _optional_time("since", since)}
+        query = period(since, None)
         return read(await self.request("GET", "/v1/profit", query=query), answers.Profit)
 
-    async def statement(self) -> str:
+    async def statement(self, *, since: Moment | None = None, until: Moment | None = None) -> str:
         """Return every change of the account's cash and shares as CSV, the oldest first.
 
-        Each line has the balance and the profit afterwards. `activity` reads a shorter period.
+        Each line has the balance and the profit afterwards. The period ends before `until`.
         """
-        lines, _ = await self._api.items("/v1/statement", {}, None, None)
+        lines, _ = await self._api.items("/v1/statement", period(since, until), None, None)
         return "".join(f"{line}\r\n" for line in lines)
 
     @_numbered
@@ -540,8 +541,8 @@ class WebClient(MarketData):
     async def _past(
         self, market: MarketName | None, since: Moment | None, until: Moment | None
     ) -> Json:
-        period = {"from": _optional_time("since", since), "to": _optional_time("until", until)}
-        return {"market": await self._optional_number(market), **period}
+        times = period(since, until)
+        return {"market": await self._optional_number(market), **times}
 
     async def _outcome(self, market: MarketName, outcome: str) -> Json:
         """Return the fields that name one side of a market."""
@@ -603,11 +604,6 @@ def _scopes_of(orders: Iterable[Json]) -> tuple[Scope, ...]:
     """Return the scopes of the cancels that cover any of these orders."""
     named = ((name, one[name]) for one in orders for name in ("market", "group") if name in one)
     return (EVERYTHING, *named)
-
-
-def _optional_time(name: str, value: Moment | None) -> int | None:
-    value = or_none(value)
-    return None if value is None else milliseconds(name, value)
 
 
 class SharedPoolClient(WebClient):

@@ -69,3 +69,21 @@ class Candles:
     data: list[TradedCandle]
     quotes: list[BestPrices] | None = None
     next_from: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DayFile:
+    """One part of a day, at `/v1/days/NAME`. `size` is in bytes."""
+
+    name: str
+    size: int
+    rows: int
+    sha256: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MarketDay:
+    """A finished day in UTC, such as 2027-01-09, with its files in the order of the log."""
+
+    day: str
+    files: list[DayFile]

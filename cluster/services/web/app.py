@@ -47,6 +47,7 @@ from quorumbook.cluster.services.web.api.routes import (
     approvals,
     breaks,
     catalogue_editing,
+    days,
     development_wallet,
     devices,
     embeds,
@@ -79,11 +80,13 @@ from quorumbook.cluster.services.web.api.routes import (
     system,
 )
 from quorumbook.cluster.services.web.api.services import Services
+from quorumbook.cluster.services.web.api.serving.download_endpoint import DownloadEndpoint
 from quorumbook.cluster.services.web.api.serving.endpoint import Endpoint
 from quorumbook.cluster.services.web.api.serving.operations import Operation
 from quorumbook.cluster.services.web.api.serving.routing import Requests, fixed_first, routes_of
 from quorumbook.cluster.services.web.api.serving.shared_endpoint import SharedEndpoint
 from quorumbook.cluster.services.web.transport.http.callers import Caller, Weight
+from quorumbook.cluster.services.web.transport.http.downloads import Download
 from quorumbook.cluster.services.web.transport.http.headers import combine
 from quorumbook.cluster.services.web.transport.http.problems import Problem, ProblemAnswer
 from quorumbook.cluster.services.web.transport.http.shared_answers import Content
@@ -91,7 +94,7 @@ from quorumbook.cluster.services.web.transport.http.shared_answers import Conten
 _TOPICS: Final = (
     *(orders, quoting, order_checks, queue_positions, order_groups, shares),
     *(public, past_operations, activity, past_bets, past_books, past_orders, portfolio),
-    *(statement, account, approvals, money, relays),
+    *(statement, days, account, approvals, money, relays),
     *(privacy, session, series, scores, leaderboard, play, devices, rewards),
     *(settlements, parlays),
     *(embeds, requests, questions, members, invitations, webhook, public_record),
@@ -155,6 +158,8 @@ def cancel_requests() -> Requests:
 
 
 def _endpoint(operation: Operation, services: Services) -> Endpoint:
+    if operation.answer is Download:
+        return DownloadEndpoint(operation, services)
     return (SharedEndpoint if operation.cache else Endpoint)(operation, services)
 
 

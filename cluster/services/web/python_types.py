@@ -17,7 +17,7 @@ FOLDER: Final = Path(__file__).resolve().parents[3] / "client" / "web" / "answer
 _PACKAGE: Final = "quorumbook.client.web.answers"
 _WANTED: Final = {
     "markets": ("Status", "EventView", "Score"),
-    "prices": ("Book", "BookUpdate", "PastBook", "Trade", "Candles"),
+    "prices": ("Book", "BookUpdate", "PastBook", "Trade", "Candles", "MarketDay"),
     "orders": ("Placed", "CancelledAll", "OpenOrder", "RecordedOrder", "OwnFill"),
     "makers": (
         "OrderGroup",
@@ -47,7 +47,7 @@ _TEXTS: Final = frozenset(
     parlay_state period picture play_currency previous price_to_beat reason rpc rules rules_hash
     day referral_link secret_hashes
     shape sides slug source source_url state status successor text usdc winner withdrawal
-    client_package season external_id""".split()  # noqa: SIM905 - shorter
+    client_package season external_id sha256""".split()  # noqa: SIM905 - shorter
 )
 """A new field must be added here or above, so that no amount stays a text by mistake."""
 _SUMMARY_MAX: Final = 90

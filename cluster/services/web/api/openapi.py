@@ -12,6 +12,7 @@ from quorumbook.cluster.services.web.api.serving.shared_endpoint import AgeQuery
 from quorumbook.cluster.services.web.api.stream.login_message import StreamLogin
 from quorumbook.cluster.services.web.api.stream.messages import MESSAGES, ErrorMessage
 from quorumbook.cluster.services.web.api.stream.order_messages import COMMANDS
+from quorumbook.cluster.services.web.transport.http.downloads import PARQUET, Download
 from quorumbook.cluster.services.web.transport.http.problems import ProblemAnswer
 from quorumbook.cluster.services.web.views.account_event_types import ACCOUNT_EVENTS
 from quorumbook.cluster.services.web.views.order_views import Pending
@@ -66,6 +67,7 @@ def make_document(operations: Iterable[Operation], version: str) -> dict[str, An
     """Return the document."""
     every = list(operations)
     types = [one for each in every for one in (each.body, each.answer, each.query) if one]
+    types = [one for one in types if one is not Download]
     types += [StreamLogin, *COMMANDS, *MESSAGES, *ACCOUNT_EVENTS, Pending, ProblemAnswer]
     _, schemas = msgspec.json.schema_components(types, ref_template=_TEMPLATE)
     _mark_optional_fields(
@@ -139,7 +141,7 @@ def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:
         **({"description": one.description} if one.description else {}),
         "parameters": parameters,
         "responses": {
-            "200": {"description": "Done", "content": _json(one.answer)},
+            "200": {"description": "Done", "content": _content(one.answer)},
             "default": {"description": "Not done", "content": _json(ProblemAnswer)},
         },
     }
@@ -149,6 +151,12 @@ def _described(one: Operation, schemas: dict[str, Any]) -> dict[str, Any]:
         nobody: list[dict[str, list[str]]] = [{}] if one.access is Access.PUBLIC else []
         found["security"] = [{"key": []}, {"cookie": []}, {"login": []}, *nobody]
     return found
+
+
+def _content(answer: Any) -> dict[str, Any]:  # noqa: ANN401 - each operation has its own
+    if answer is Download:
+        return {PARQUET: {"schema": {"type": "string", "format": "binary"}}}
+    return _json(answer)
 
 
 def _json(kind: Any) -> dict[str, Any]:  # noqa: ANN401 - any type that msgspec knows

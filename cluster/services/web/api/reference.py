@@ -82,7 +82,8 @@ def _type(name: str, schema: dict[str, Any]) -> str:
 
 
 def _schema(part: dict[str, Any]) -> dict[str, Any]:
-    found: dict[str, Any] = part["content"]["application/json"]["schema"]
+    (content,) = part["content"].values()
+    found: dict[str, Any] = content["schema"]
     return found
 
 
@@ -91,6 +92,8 @@ def _kind(schema: dict[str, Any]) -> str:
     if "$ref" in schema:
         name = escape(schema["$ref"].rpartition("/")[2])
         return f'<a href="#{name}">{name}</a>'
+    if schema.get("format") == "binary":
+        return "a file"
     if "anyOf" in schema:
         return " or ".join(_kind(one) for one in schema["anyOf"])
     if "enum" in schema:

@@ -95,6 +95,8 @@ class RateSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Open WebSockets, and as many HTTP connections."""
     rows_an_hour: Annotated[int, Meta(ge=1)] = 600
     """New logins, API keys and other rows in the database."""
+    megabytes_an_hour: Annotated[int, Meta(ge=1)] = 4_000
+    """Downloads of finished days' files."""
     api_keys: Annotated[int, Meta(ge=1)] = 2_000
     """Working API keys of an owner, in all processes together. Then unused ones are replaced."""
     chain_calls: Positive = 3.0

@@ -615,8 +615,10 @@ export interface paths {
       cookie?: never;
     };
     /**
-     * Get candles of a market. An interval without a trade has the last price before it
-     * @description They end at the market's close. Without `from`, they are the last 500 before that.
+     * Get candles of a market
+     * @description An interval without a trade has the last price before it.
+     *
+     *     They end at the market's close. Without `from`, they are the last 500 before that.
      */
     get: operations['get_candles'];
     put?: never;
@@ -861,6 +863,46 @@ export interface paths {
      * @description The first line names the columns. For a wallet's login, the accounts of its agents follow.
      */
     get: operations['get_statement'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/days': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * List finished days' files
+     * @description They have all trades and depth changes, also of open markets. The oldest day comes first.
+     */
+    get: operations['list_days'];
+    put?: never;
+    post?: never;
+    delete?: never;
+    options?: never;
+    head?: never;
+    patch?: never;
+    trace?: never;
+  };
+  '/v1/days/{name}': {
+    parameters: {
+      query?: never;
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    /**
+     * Download a day's file
+     * @description It is Parquet, and a name always has the same content. The header `Range` asks for a part of it.
+     */
+    get: operations['get_day_file'];
     put?: never;
     post?: never;
     delete?: never;
@@ -3616,6 +3658,33 @@ export interface components {
     StatementLines: {
       data: string[];
       next_cursor: string | null;
+    };
+    /**
+     * Page[MarketDay]
+     * @description A part of a list. `next_cursor` asks for the next one, and is null at the end.
+     */
+    Page_MarketDay_: {
+      data: components['schemas']['MarketDay'][];
+      /** @default null */
+      next_cursor: string | null;
+    };
+    /**
+     * MarketDay
+     * @description A finished day in UTC, such as 2027-01-09, with its files in the order of the log.
+     */
+    MarketDay: {
+      day: string;
+      files: components['schemas']['DayFile'][];
+    };
+    /**
+     * DayFile
+     * @description One part of a day, at `/v1/days/NAME`. `size` is in bytes.
+     */
+    DayFile: {
+      name: string;
+      size: number;
+      rows: number;
+      sha256: string;
     };
     /**
      * Balances
@@ -7362,6 +7431,8 @@ export interface operations {
   list_trades: {
     parameters: {
       query?: {
+        from?: number;
+        to?: number;
         cursor?: string;
         limit?: number;
         max_age?: number;
@@ -7592,9 +7663,9 @@ export interface operations {
   list_fills: {
     parameters: {
       query?: {
-        market?: number;
         from?: number;
         to?: number;
+        market?: number;
         cursor?: string;
         limit?: number;
       };
@@ -7627,9 +7698,9 @@ export interface operations {
   list_activity: {
     parameters: {
       query?: {
-        market?: number;
         from?: number;
         to?: number;
+        market?: number;
         cursor?: string;
         limit?: number;
         kind?: 'all' | 'deposit' | 'everything' | 'payout' | 'redeem' | 'withdrawal';
@@ -7759,9 +7830,9 @@ export interface operations {
   list_past_orders: {
     parameters: {
       query?: {
-        market?: number;
         from?: number;
         to?: number;
+        market?: number;
         cursor?: string;
         limit?: number;
         state?: 'closed' | 'filled' | 'open';
@@ -7886,6 +7957,8 @@ export interface operations {
   get_statement: {
     parameters: {
       query?: {
+        from?: number;
+        to?: number;
         cursor?: string;
         limit?: number;
         decimal_comma?: boolean;
@@ -7903,6 +7976,72 @@ export interface operations {
         };
         content: {
           'application/json': components['schemas']['StatementLines'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  list_days: {
+    parameters: {
+      query?: {
+        from?: number;
+        to?: number;
+        cursor?: number;
+        limit?: number;
+        max_age?: number;
+      };
+      header?: never;
+      path?: never;
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['Page_MarketDay_'];
+        };
+      };
+      /** @description Not done */
+      default: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/json': components['schemas']['ProblemAnswer'];
+        };
+      };
+    };
+  };
+  get_day_file: {
+    parameters: {
+      query?: never;
+      header?: never;
+      path: {
+        name: string;
+      };
+      cookie?: never;
+    };
+    requestBody?: never;
+    responses: {
+      /** @description Done */
+      200: {
+        headers: {
+          [name: string]: unknown;
+        };
+        content: {
+          'application/vnd.apache.parquet': string;
         };
       };
       /** @description Not done */

@@ -5,9 +5,9 @@ from typing import Annotated, Final
 import msgspec
 from msgspec import Meta
 
-from quorumbook.cluster.services.web.api.routes.past_operations import Time
 from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.exchange.venue.pauses import Level, Pause
+from quorumbook.cluster.services.web.transport.http.periods import Time
 from quorumbook.cluster.services.web.transport.http.problems import not_found
 from quorumbook.cluster.services.web.views.about import MS
 from quorumbook.cluster.services.web.views.order_views import Number, Placed

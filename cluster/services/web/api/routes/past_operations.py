@@ -9,13 +9,13 @@ from msgspec import Meta
 
 from quorumbook.client.history import History
 from quorumbook.client.history.candles import Chart
-from quorumbook.client.history.moments import FOREVER_NS
 from quorumbook.client.history.records import Candle, FillRecord
 from quorumbook.cluster.services.web.api.routes.past_books import BestPrices, read_best_prices
 from quorumbook.cluster.services.web.api.serving.operations import Access, Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.transport.fairness.long_work import map_in_parts, next_turn
 from quorumbook.cluster.services.web.transport.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
+from quorumbook.cluster.services.web.transport.http.periods import PeriodQuery, Time
 from quorumbook.cluster.services.web.transport.http.problems import invalid, not_found
 from quorumbook.cluster.services.web.views.amounts import (
     money_text,
@@ -55,29 +55,18 @@ _SPARKLINE_STEPS: Final = 47
 _QUOTES: Final = "With `quotes`: the best prices of each interval, also before the first trade"
 _NEXT_FROM: Final = "If the answer ends early to bound its work: the `from` of the next request"
 Interval = Literal["1s", "10s", "1m", "5m", "15m", "1h", "6h", "1d"]
-Time = Annotated[int, Meta(ge=0, le=1 << 42, description="Milliseconds since 1970")]
 CandleView = Annotated[
     tuple[int | str, ...],
     row_of("Time, open, high, low, close, shares", "integer", *5 * ["string"]),
 ]
 
 
-class PastQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
+class PastQuery(PeriodQuery, frozen=True):
     """Which page, of all markets or of one, of all times or of a period."""
 
     market: Number | None = None
-    since: Time | None = None
-    until: Time | None = None
     cursor: Annotated[str, Meta(pattern="^[0-9-]*$", max_length=100)] = ""
     limit: Annotated[int, Meta(ge=1, le=LIMIT_MAX)] = LIMIT_DEFAULT
-
-    def period(self) -> tuple[int, int]:
-        """Return the start and the end in ns. Raises Problem."""
-        since_ns = (self.since or 0) * MS
-        until_ns = FOREVER_NS if self.until is None else self.until * MS
-        if until_ns < since_ns:
-            raise invalid("to", "the period ends before it begins")
-        return since_ns, until_ns
 
 
 class CandlesQuery(msgspec.Struct, frozen=True, rename={"since": "from", "until": "to"}):
@@ -164,9 +153,11 @@ class OwnFill(msgspec.Struct, frozen=True):
 
 @operations.get("/v1/markets/{market}/candles", for_play_money=True, cache=Cache())
 async def get_candles(call: Call, query: MarketCandlesQuery) -> Candles:
-    """Get candles of a market. An interval without a trade has the last price before it.
+    """Get candles of a market.
 
     They end at the market's close. Without `from`, they are the last 500 before that.
+
+    An interval without a trade has the last price before it.
     """
     market = await call.services.find(Kind.MARKET, call.path["market"])
     if not market:

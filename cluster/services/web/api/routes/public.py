@@ -35,6 +35,7 @@ from quorumbook.cluster.services.web.transport.http.lists import (
     PageQuery,
     Search,
 )
+from quorumbook.cluster.services.web.transport.http.periods import PeriodQuery
 from quorumbook.cluster.services.web.transport.http.problems import Problem, not_found
 from quorumbook.cluster.services.web.views.about import About, with_correction
 from quorumbook.cluster.services.web.views.amounts import money_text
@@ -116,8 +117,8 @@ class MarketsQuery(PageQuery, frozen=True):
     external_id: _ExternalId = None
 
 
-class TradesQuery(msgspec.Struct, frozen=True):
-    """Which page of the trades."""
+class TradesQuery(PeriodQuery, frozen=True):
+    """Which page of the trades, of all times or of a period."""
 
     cursor: Annotated[str, Meta(pattern="^[0-9-]*$", max_length=100)] = ""
     limit: Annotated[int, Meta(ge=1, le=LIMIT_MAX)] = LIMIT_DEFAULT
@@ -430,6 +431,8 @@ async def get_book(call: Call, query: DepthQuery) -> Book:
 async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     """List the trades of a market, the newest first. Old ones need the history."""
     market = await _market(call)
+    if query.since is not None or query.until is not None:
+        return await _trades_in_period(call.services, market, query)
     newest, cursor = [], query.cursor
     if not cursor:
         feed = await call.services.market_feeds.of(market)
@@ -453,6 +456,17 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
     if older is None:
         return Page(newest)
     return Page([*newest, *map(past_trade, older.items)], older.cursor or None)
+
+
+async def _trades_in_period(services: Services, market: int, query: TradesQuery) -> Page[Trade]:
+    since_ns, until_ns = query.period()
+    await services.history_lag.require_markets([market])
+    found = await services.past.ask(
+        lambda history: history.trades(
+            market, since_ns=since_ns, until_ns=until_ns, cursor=query.cursor, limit=query.limit
+        )
+    )
+    return Page([*map(past_trade, found.items)], found.cursor or None)
 
 
 @operations.get("/v1/fees", for_play_money=True, cache=Cache())

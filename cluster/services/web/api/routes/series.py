@@ -7,12 +7,12 @@ from msgspec import Meta
 
 from quorumbook.cluster.runtime.catalogue.price_ranges import range_in
 from quorumbook.cluster.runtime.catalogue.recent_prices import prices_between
-from quorumbook.cluster.services.web.api.routes.past_operations import Time
 from quorumbook.cluster.services.web.api.routes.public import show_event
 from quorumbook.cluster.services.web.api.services import Services
 from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.exchange.catalogue import Kind
 from quorumbook.cluster.services.web.exchange.venue.market_lists import SETTLED_STATES
+from quorumbook.cluster.services.web.transport.http.periods import Time
 from quorumbook.cluster.services.web.transport.http.problems import not_found
 from quorumbook.cluster.services.web.views.about import MS
 from quorumbook.cluster.services.web.views.amounts import price_text

@@ -19,6 +19,7 @@ from quorumbook.cluster.services.web.api.services import Services
 from quorumbook.cluster.services.web.api.serving.operations import Access, Call, Operations
 from quorumbook.cluster.services.web.api.trading.agents import agent_accounts
 from quorumbook.cluster.services.web.transport.fairness.long_work import map_in_parts
+from quorumbook.cluster.services.web.transport.http.periods import PeriodQuery
 from quorumbook.cluster.services.web.transport.http.problems import invalid, refused
 from quorumbook.cluster.services.web.users.support.titles import read_titles
 
@@ -27,8 +28,8 @@ _LINES_MAX: Final = 1_000
 _IS_SHOWN: Final = [name not in {"log_index", "ordinal", "part"} for name in StatementEntry._fields]
 
 
-class StatementQuery(msgspec.Struct, frozen=True):
-    """Which part. `decimal_comma` writes 0,40, with semicolons between columns."""
+class StatementQuery(PeriodQuery, frozen=True):
+    """Which part of a period. `decimal_comma` writes 0,40, with semicolons between columns."""
 
     cursor: Annotated[str, Meta(max_length=200)] = ""
     limit: Annotated[int, Meta(ge=1, le=_LINES_MAX)] = _LINES_MAX
@@ -49,6 +50,7 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
     The first line names the columns. For a wallet's login, the accounts of its agents follow.
     """
     services, accounts = call.services, await _own_accounts(call)
+    since_ns, until_ns = query.period()
     account, _, cursor = (query.cursor or accounts[0]).partition(":")
     if account not in accounts:
         raise invalid("cursor", "this is not a `next_cursor` of this statement")
@@ -57,7 +59,12 @@ async def get_statement(call: Call, query: StatementQuery) -> StatementLines:
     await services.history_lag.require_account(int(account))
     page = await services.past.ask(
         lambda history: history.scan(
-            StatementEntry, account=int(account), limit=query.limit, cursor=cursor
+            StatementEntry,
+            account=int(account),
+            since_ns=since_ns,
+            until_ns=until_ns,
+            limit=query.limit,
+            cursor=cursor,
         )
     )
     names = await _names(services, int(account), [*{one.market for one in page.items}])

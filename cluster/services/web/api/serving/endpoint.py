@@ -98,7 +98,7 @@ class Endpoint:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request of ASGI."""
-        extra: Headers = []
+        extra = self.new_headers()
         headers, query = combine(scope["headers"]), scope["query_string"]
         try:
             body = await read_body(headers, receive)
@@ -109,7 +109,20 @@ class Endpoint:
             hop = scope["client"][0] if scope["client"] else ""
             request = (target, scope["path_params"], headers, body, hop)
             status, content = await self.answer(*request, extra)
-        await respond(send, status, content, extra)
+        await self.send_answer(receive, send, (status, content, extra))
+
+    def new_headers(self) -> Headers:
+        """Return the empty list for the headers of an answer."""
+        return []
+
+    async def send_answer(
+        self,
+        receive: Receive,  # noqa: ARG002 - a long answer must notice a disconnect
+        send: Send,
+        answer: tuple[int, bytes, Headers],
+    ) -> None:
+        """Send the status, the body and the further headers of an answer."""
+        await respond(send, *answer)
 
     async def answer(
         self,

@@ -45,6 +45,7 @@ class Quota(StrEnum):
     CONNECTIONS = "connections"
     CHANNELS = "channels"
     ROWS = "rows_an_hour"
+    DOWNLOADS = "megabytes_an_hour"
     API_KEYS = "api_keys"
     CHAIN_CALLS = "chain_calls"
     FAILED_SIGNATURES = "failed_signatures"
@@ -59,6 +60,7 @@ _EXCESS: Final = {
     Quota.READS: "you send too many reads",
     Quota.WRITES: "you send too many writes",
     Quota.ROWS: "you have stored too many logins, API keys and settings",
+    Quota.DOWNLOADS: "you have downloaded too much",
     Quota.CHAIN_CALLS: "your requests have caused too many calls to the chain",
     Quota.FAILED_SIGNATURES: "you have sent too many wrong signatures",
     Quota.JOINS: "too many people have joined just now",
@@ -227,7 +229,8 @@ class Shares:
         wait_seconds = bucket.take(count, self.clock())
         if wait_seconds:
             a_second = bucket.rate.a_second
-            rate = f"{a_second:g} a second" if a_second >= 1 else f"{a_second * 3_600:g} an hour"
+            is_hourly = a_second < 1 or quota is Quota.DOWNLOADS
+            rate = f"{a_second * 3_600:g} an hour" if is_hourly else f"{a_second:g} a second"
             raise self.refusal(quota, f"{_EXCESS[quota]}: the limit is {rate}", wait_seconds)
 
     def refusal(self, quota: Quota, message: str, wait_seconds: float) -> Problem:
@@ -265,6 +268,7 @@ def _rates_of_owner(settings: RateSettings) -> dict[Quota, Rate]:
         Quota.WRITES: Rate(settings.writes, settings.writes * seconds),
         Quota.PROCESSOR: Rate(settings.cores, settings.cores * seconds),
         Quota.ROWS: Rate.hourly(settings.rows_an_hour),
+        Quota.DOWNLOADS: Rate.hourly(settings.megabytes_an_hour),
         Quota.CHAIN_CALLS: Rate(settings.chain_calls, settings.chain_calls * _CHAIN_BURST_SECONDS),
         Quota.FAILED_SIGNATURES: _FAILED_CHECKS,
     }
