@@ -27,6 +27,8 @@ from tests.support.history.days import (
     stored_files,
 )
 
+pytestmark = pytest.mark.integration
+
 
 @pytest.fixture
 def database(address, monkeypatch):
@@ -140,7 +142,6 @@ def test_a_large_day_has_parts_and_chunks(database, tmp_path, monkeypatch):
         assert transaction.rows("SELECT 1 FROM history_day_chunks") == []
 
 
-@pytest.mark.integration
 def test_only_the_recording_process_makes_days(database, address):
     traded(1).record(database)
     standby, keeper = DayKeeper(address, Progress()), DayKeeper(address, recording())
@@ -153,7 +154,6 @@ def test_only_the_recording_process_makes_days(database, address):
     assert [name.day for name in stored_files(database)] == [date(2026, 1, 29)]
 
 
-@pytest.mark.integration
 def test_repeated_failures_show_in_health_and_metrics(database, address, monkeypatch):
     traded(1).record(database)
     progress = recording()

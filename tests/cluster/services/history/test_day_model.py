@@ -38,6 +38,7 @@ from tests.support.history.days import (
     stored_files,
 )
 
+pytestmark = pytest.mark.integration
 SETUP_ENTRIES = 11
 
 

@@ -1,20 +1,24 @@
 """Each finished day's trades and depth changes as Parquet files, which the recorder has made."""
 
+from collections.abc import Callable
 from typing import Annotated, Final
 
 import msgspec
 from msgspec import Meta
 
+from quorumbook.client.history.database import Transaction
 from quorumbook.client.history.day_files import FileName, day_of, start_of
 from quorumbook.client.history.days import CHUNK_BYTES, StoredFile, find_file, read_chunk, read_days
+from quorumbook.client.history.source import HistoryBehindError
 from quorumbook.cluster.services.web.api.serving.operations import Cache, Call, Operations
 from quorumbook.cluster.services.web.transport.http.downloads import Download
 from quorumbook.cluster.services.web.transport.http.lists import LIMIT_DEFAULT, LIMIT_MAX, Page
 from quorumbook.cluster.services.web.transport.http.periods import PeriodQuery, Time
-from quorumbook.cluster.services.web.transport.http.problems import Problem
+from quorumbook.cluster.services.web.transport.http.problems import Problem, refused
 from quorumbook.cluster.services.web.views.market_views import MS
 
 operations: Final = Operations("History")
+_RETRY_MS: Final = 5_000
 
 
 class DaysQuery(PeriodQuery, frozen=True):
@@ -50,7 +54,7 @@ async def list_days(call: Call, query: DaysQuery) -> Page[MarketDay]:
     if since_ns == until_ns:
         return Page([])
     first, last = day_of(max(since_ns, (query.cursor or 0) * MS)), day_of(until_ns - 1)
-    found = await call.services.past.read(lambda one: read_days(one, first, last, query.limit + 1))
+    found = await _read(call, lambda one: read_days(one, first, last, query.limit + 1))
     following = next((start_of(files[0].name.day) // MS for files in found[query.limit :]), None)
     return Page([*map(_day, found[: query.limit])], None if following is None else str(following))
 
@@ -61,20 +65,27 @@ async def get_day_file(call: Call) -> Download:
 
     It is Parquet, and a name always has the same content. The header `Range` asks for a part of it.
     """
-    past, name = call.services.past, FileName.parse(call.path["name"])
+    name = FileName.parse(call.path["name"])
     # `Past` takes None for a history that is not recorded.
-    (file,) = await past.read(lambda one: [find_file(one, name)]) if name else [None]
+    (file,) = await _read(call, lambda one: [find_file(one, name)]) if name else [None]
     if file is None:
         raise _gone()
 
     async def read(offset: int) -> bytes:
         number, within = divmod(offset, CHUNK_BYTES)
-        chunk = await past.read(lambda one: read_chunk(one, file.name, number) or b"")
+        chunk = await _read(call, lambda one: read_chunk(one, file.name, number) or b"")
         if not chunk[within:]:
             raise _gone()
         return chunk[within:]
 
     return Download(file.size, file.sha256, read)
+
+
+async def _read[Found](call: Call, work: Callable[[Transaction], Found]) -> Found:
+    try:
+        return await call.services.past.read(work)
+    except HistoryBehindError as error:
+        raise refused("history_behind", str(error), wait_ms=_RETRY_MS) from error
 
 
 def _day(files: list[StoredFile]) -> MarketDay:
