@@ -616,9 +616,9 @@ export interface paths {
     };
     /**
      * Get candles of a market
-     * @description An interval without a trade has the last price before it.
+     * @description They end at the market's close. Without `from`, they are the last 500 before that.
      *
-     *     They end at the market's close. Without `from`, they are the last 500 before that.
+     *     An interval without a trade has the last price before it.
      */
     get: operations['get_candles'];
     put?: never;
