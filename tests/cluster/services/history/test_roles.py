@@ -58,6 +58,7 @@ from quorumbook.cluster.services.webhooks.collecting import collect
 from quorumbook.cluster.services.webhooks.queues import open_queues
 from quorumbook.cluster.services.webhooks.settings import Receiver, WebhookSettings
 from quorumbook.node.domain.terms import Intent
+from tests.support.history.days import make_all_days, stored_files
 from tests.support.history.exchange import ME, Exchange
 from tests.support.history.postgresql_server import PostgresqlServer
 from tests.support.paths import ROOT
@@ -220,6 +221,15 @@ def test_operator_and_payer_of_rewards_work_with_their_roles(site: Site, tmp_pat
         for role, knows_cost in (("operator", True), ("recorder", False)):
             patch.setenv("QUORUMBOOK_HISTORY", site.of[role])
             assert ("rewards" in Terminal(tmp_path)("history", "revenue")) == knows_cost
+
+
+@pytest.mark.slow
+def test_recorder_makes_the_days_files_and_the_web_process_reads_them(site: Site) -> None:
+    query(site.operator, f"UPDATE history_source SET confirmed_ns = {2 * DAY_NS}")  # noqa: S608
+    with closing(open_database(site.of["recorder"])) as database:
+        assert make_all_days(database) == 1
+    with closing(open_database(site.of["web"])) as database:
+        assert [str(name.day) for name in stored_files(database)] == ["1970-01-01"]
 
 
 @pytest.mark.slow

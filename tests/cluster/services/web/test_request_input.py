@@ -64,7 +64,7 @@ def test_every_read_rejects_and_names_an_unknown_parameter(venue: Venue) -> None
         answer = alice("GET", re.sub(r"\{[^}]*\}", "1", one.path) + "?since=1").json
         assert (answer["code"], answer["field"]) == ("query_invalid", "since"), one.path
     for path in (f"/v1/markets/{venue.market}/trades", "/v1/statement"):
-        assert "'from'" in alice("GET", f"{path}?from=1").json["message"]
+        assert "'after'" in alice("GET", f"{path}?after=1").json["message"]
         assert alice("GET", f"{path}?max_age=5").status == 200
     assert fetch(Request(f"{venue.url}/?utm_source=mail&fbclid=1")).status == 200
     with pytest.raises(InvalidStatus) as refusal:
