@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
 from quorumbook.chaos.simulation.durable_log import DurableLog
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.scheduler import Action, Scheduler
 from quorumbook.chaos.simulation.setting import Setting, replica_key
 from quorumbook.chaos.simulation.state_store import SimulatedStore
-from quorumbook.chaos.simulation.virtual_loop import ProcessEndedError, VirtualLoop, new_loop
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.scheduler import Action, Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import ProcessEndedError, VirtualLoop, new_loop
 from quorumbook.config import NodeConfig
 from quorumbook.node.assembly import Assembly, Resources
 from quorumbook.node.consensus.errors import ConsensusError

@@ -9,7 +9,6 @@ from nacl.signing import SigningKey
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
 from quorumbook.chaos.simulation.chain.settler_files import SimulatedBatchFiles
 from quorumbook.chaos.simulation.setting import CLIENT_PORT, replica_key, stopper_key
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
 from quorumbook.chaos.simulation.world import ViolationError, World
 from quorumbook.client import Client
 from quorumbook.cluster.runtime.chain.vault_chain import Header
@@ -26,6 +25,7 @@ from quorumbook.cluster.services.settlement.settler.stopper import Stopper
 from quorumbook.cluster.services.settlement.settler.venue_client import SdkVenueClient
 from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
 from quorumbook.cluster.services.settlement.signers.signers import Vault
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop
 from quorumbook.config.settler import Deposits
 
 _PACE = PollIntervals(every_s=0.05, every_s_max=0.2, turn_s=0.5, check_s=0.1)

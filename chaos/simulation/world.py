@@ -16,13 +16,13 @@ from quorumbook.chaos.simulation.committed_log import Applied, CommittedLog
 from quorumbook.chaos.simulation.following import Following
 from quorumbook.chaos.simulation.host import DAMAGED, Host, restart_host
 from quorumbook.chaos.simulation.member_lists import MemberLists
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.setting import DRAWN, Setting, Versions, draw_setting
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
 from quorumbook.client.streams.order_queues import OrderQueues
 from quorumbook.client.streams.tickers import Ticker
 from quorumbook.client.timing import ClientTiming
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop, new_loop
 from quorumbook.node.audit.replay import Replay
 from quorumbook.node.consensus.errors import JournalDamageError, LogContradictionError, RemovedError
 from quorumbook.node.consensus.journal.journal import JournalEntry

@@ -17,14 +17,14 @@ from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.settler_files import SimulatedBatchFiles
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.scheduler import Scheduler
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
 from quorumbook.cluster.runtime.chain.vault_chain import ROOT_VERSION, Header, VaultSettings
 from quorumbook.cluster.runtime.output.console import print_lines, print_table
 from quorumbook.cluster.services.settlement.settler.root_verifier import Resources
 from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop, new_loop
 from quorumbook.config.settler import EVERY_MS
 from tests.benchmarks import settled_stage as stage
 from tests.benchmarks.crowds import HOT, PING_PONG, RETAIL, Crowd

@@ -6,9 +6,9 @@ from itertools import permutations
 
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.link import Link, LinkFault
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.stream import Forgery
+from quorumbook.cluster.testing.virtual.link import Link, LinkFault
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.stream import Forgery
 
 
 def _add_link_fault(links: list[Link], fault: LinkFault) -> Callable[[], None]:

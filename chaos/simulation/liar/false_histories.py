@@ -12,8 +12,8 @@ from quorumbook.chaos.checkers.log_record import records_of
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.liar.false_snapshots import send_own_snapshot
 from quorumbook.chaos.simulation.liar.liar import GaveUpError, Liar, Rewrite
-from quorumbook.chaos.simulation.link import CUT
-from quorumbook.chaos.simulation.scheduler import Action
+from quorumbook.cluster.testing.virtual.link import CUT
+from quorumbook.cluster.testing.virtual.scheduler import Action
 from quorumbook.node.consensus.log_entry import entry_stamp_ns
 from quorumbook.node.consensus.peers.peer_messages import Append, KnownMembers, Message, NewerTerm
 from quorumbook.node.consensus.raft.raft_core import COMMANDS, NO_OP

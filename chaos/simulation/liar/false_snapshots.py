@@ -6,9 +6,9 @@ from blake3 import blake3
 
 from quorumbook.chaos.simulation.faults.injection import Injection
 from quorumbook.chaos.simulation.liar.liar import GaveUpError, Liar
-from quorumbook.chaos.simulation.scheduler import Action
 from quorumbook.chaos.simulation.setting import THIEF
 from quorumbook.chaos.simulation.state_store import encode_copy
+from quorumbook.cluster.testing.virtual.scheduler import Action
 from quorumbook.node.audit.replay import whole_snapshot
 from quorumbook.node.consensus.peers.peer_messages import SnapshotChunk, SnapshotOffer
 from quorumbook.node.domain import terms

@@ -6,9 +6,9 @@ from typing import Final, Protocol
 from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.scheduler import Action
 from quorumbook.chaos.simulation.setting import THIEF, replica_key
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
+from quorumbook.cluster.testing.virtual.scheduler import Action
 from quorumbook.node.assembly import Assembly
 from quorumbook.node.confirmation.statement import Point, sign_statement, snapshot_hash
 from quorumbook.node.consensus.peers.peer_messages import Message, Stated

@@ -9,8 +9,8 @@ from nacl.signing import SigningKey
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.liar.false_statements import FalseStatements
-from quorumbook.chaos.simulation.scheduler import Action
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
+from quorumbook.cluster.testing.virtual.scheduler import Action
 from quorumbook.node.assembly import Assembly
 from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.peers.peer_messages import (

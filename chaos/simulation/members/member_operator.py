@@ -8,8 +8,8 @@ from typing import Final
 
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.setting import CLIENT_PORT, HTTP_PORT, PEER_PORT
-from quorumbook.chaos.simulation.virtual_loop import ProcessEndedError
 from quorumbook.chaos.simulation.world import World
+from quorumbook.cluster.testing.virtual.virtual_loop import ProcessEndedError
 from quorumbook.node.consensus.errors import NotLeaderError
 from quorumbook.node.gateway.interfaces import BarrierLostError
 from quorumbook.node.members_view import MembersView

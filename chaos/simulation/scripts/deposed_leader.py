@@ -4,10 +4,10 @@ from random import Random
 from typing import Final
 
 from quorumbook.chaos.simulation.cluster import TRADERS
-from quorumbook.chaos.simulation.link import CUT
 from quorumbook.chaos.simulation.reader_host import ReaderHost
 from quorumbook.chaos.simulation.scripts.operator_script import OperatorScript
 from quorumbook.chaos.simulation.scripts.script import STEP
+from quorumbook.cluster.testing.virtual.link import CUT
 
 _READER: Final = 8
 """The number of the reader that reaches node 1 only."""

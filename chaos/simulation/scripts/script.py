@@ -6,7 +6,7 @@ from struct import pack
 from typing import TYPE_CHECKING, Final
 
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
-from quorumbook.chaos.simulation.link import CUT, Link
+from quorumbook.cluster.testing.virtual.link import CUT, Link
 from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.raft.raft_core import COMMANDS
 from quorumbook.node.consensus.raft.timing import Timing

@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING, Final
 from quorumbook.chaos.simulation.faults.links import links_of
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.slow_links import LeaderStays
-from quorumbook.chaos.simulation.link import CUT, Link, LinkFault
 from quorumbook.chaos.simulation.scripts.script import STEP, Script
+from quorumbook.cluster.testing.virtual.link import CUT, Link, LinkFault
 from quorumbook.node.consensus.raft.timing import Timing
 
 if TYPE_CHECKING:

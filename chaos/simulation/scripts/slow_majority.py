@@ -5,9 +5,9 @@ from typing import TYPE_CHECKING, Final
 from quorumbook.chaos.simulation.faults.links import links_of
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant
-from quorumbook.chaos.simulation.link import LinkFault
 from quorumbook.chaos.simulation.scripts.script import STEP, Script
 from quorumbook.chaos.simulation.world import ViolationError
+from quorumbook.cluster.testing.virtual.link import LinkFault
 from quorumbook.node.consensus.raft.timing import Timing
 
 if TYPE_CHECKING:

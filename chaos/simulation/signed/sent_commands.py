@@ -7,7 +7,7 @@ from typing import Final
 from quorumbook.chaos.checkers.log_record import LogRecord, records_of, replies_of
 from quorumbook.chaos.history import UNSTORED
 from quorumbook.chaos.simulation.committed_log import Applied
-from quorumbook.chaos.simulation.network import Network
+from quorumbook.cluster.testing.virtual.network import Network
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_types import CommandType

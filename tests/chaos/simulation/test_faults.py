@@ -15,11 +15,11 @@ from quorumbook.chaos.simulation.faults.members import LEADER_FAULTS
 from quorumbook.chaos.simulation.faults.registry import PLANNED
 from quorumbook.chaos.simulation.host import restart_host
 from quorumbook.chaos.simulation.invariants.registry import INVARIANTS
-from quorumbook.chaos.simulation.link import CUT, Link, LinkFault
 from quorumbook.chaos.simulation.rolling_upgrade import FAULTS as UPGRADES
-from quorumbook.chaos.simulation.scheduler import Scheduler
 from quorumbook.chaos.simulation.seed_run import Case, run_case
 from quorumbook.chaos.simulation.settlement import FAULTS as FAULTS_OF_CHAINS
+from quorumbook.cluster.testing.virtual.link import CUT, Link, LinkFault
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
 
 pytestmark = pytest.mark.slow
 

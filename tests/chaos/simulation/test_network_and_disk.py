@@ -8,10 +8,10 @@ from random import Random
 import pytest
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
-from quorumbook.chaos.simulation.link import CUT, LinkFault
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.scheduler import Scheduler
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
+from quorumbook.cluster.testing.virtual.link import CUT, LinkFault
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop, new_loop
 
 ONE, OTHER = "10.0.0.1", "10.0.0.2"
 PORT = 7000

@@ -13,13 +13,13 @@ import structlog
 from quorumbook.chaos.simulation import quiet_logs
 from quorumbook.chaos.simulation.cluster import Cluster
 from quorumbook.chaos.simulation.host import Host
-from quorumbook.chaos.simulation.link import CUT
 from quorumbook.chaos.simulation.signed.signed_cluster import wait_until
 from quorumbook.client import Client
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.runtime.service.source import SILENCE_SECONDS
+from quorumbook.cluster.testing.virtual.link import CUT
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.protocol import messages
 

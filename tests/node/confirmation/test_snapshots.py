@@ -9,10 +9,10 @@ import pytest
 
 from quorumbook.chaos.simulation.disk import SimulatedDisk
 from quorumbook.chaos.simulation.host import ROOT, Host
-from quorumbook.chaos.simulation.link import CUT
 from quorumbook.chaos.simulation.setting import replica_key
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.chaos.simulation.state_store import SimulatedStore
+from quorumbook.cluster.testing.virtual.link import CUT
 from quorumbook.node.confirmation import replica_keys
 from quorumbook.node.confirmation.common_snapshot import NOTICE_NS, CommonSnapshot
 from quorumbook.node.confirmation.snapshot_check import CheckedSnapshots

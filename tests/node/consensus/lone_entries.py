@@ -5,9 +5,9 @@ from random import Random
 from typing import Final
 
 from quorumbook.chaos.simulation.cluster import Cluster
-from quorumbook.chaos.simulation.link import CUT, LinkFault
 from quorumbook.chaos.simulation.scripts.script import Script
 from quorumbook.chaos.simulation.seed_run import _bury
+from quorumbook.cluster.testing.virtual.link import CUT, LinkFault
 from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.consensus.raft.raft_core import COMMANDS
 from quorumbook.node.consensus.raft.timing import Timing

@@ -11,13 +11,13 @@ from quorumbook.chaos.simulation.client_host import ClientHost
 from quorumbook.chaos.simulation.cluster import TRADERS
 from quorumbook.chaos.simulation.host import ROOT, Host, ask_to_stop, restart_host
 from quorumbook.chaos.simulation.invariants.signed_batches import SIGNED_BATCHES
-from quorumbook.chaos.simulation.link import CUT
 from quorumbook.chaos.simulation.signed.signed_cluster import SignedCluster
 from quorumbook.chaos.workloads import orders
 from quorumbook.chaos.workloads.knowledge import Knowledge
 from quorumbook.chaos.workloads.registry import PROTECTED_TRADER
 from quorumbook.chaos.workloads.vaults import address_of
 from quorumbook.chaos.workloads.workload import Workload
+from quorumbook.cluster.testing.virtual.link import CUT
 from quorumbook.node.confirmation.saved import FILE, Saved, decode_saved
 from quorumbook.node.consensus.raft.timing import Timing
 from quorumbook.node.domain import commands, terms

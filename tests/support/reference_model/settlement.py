@@ -9,9 +9,6 @@ import msgspec
 from quorumbook.chaos.simulation.chain.blocks import SimulatedChain
 from quorumbook.chaos.simulation.chain.chain_node import SimulatedChainNode
 from quorumbook.chaos.simulation.chain.vault import SimulatedVault
-from quorumbook.chaos.simulation.network import Network
-from quorumbook.chaos.simulation.scheduler import Scheduler
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop, new_loop
 from quorumbook.client.errors import NotConnectedError
 from quorumbook.client.record_types.confirmation_records import (
     ConfirmationRecord,
@@ -32,6 +29,9 @@ from quorumbook.cluster.services.settlement.ledger.ledger import Ledger
 from quorumbook.cluster.services.settlement.settler.settler import PollIntervals, Settler
 from quorumbook.cluster.services.settlement.settler.venue_client import VenueBooks
 from quorumbook.cluster.services.settlement.signers.key_signers import KeySigner
+from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop, new_loop
 from quorumbook.node.protocol.messages import CONFIRMATION_SIZE
 from tests.support.settlement.plain_settler import plain_settler
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from random import Random
 from typing import NamedTuple
 
-from quorumbook.chaos.simulation.scheduler import Action, Scheduler
+from quorumbook.cluster.testing.virtual.scheduler import Action, Scheduler
 
 _LEAST_NS = 50_000
 _SPREAD_NS = 450_000

@@ -11,7 +11,7 @@ from contextlib import suppress
 from contextvars import Context
 from typing import Any, Protocol
 
-from quorumbook.chaos.simulation.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.scheduler import Scheduler
 
 
 class Ports(Protocol):

@@ -7,9 +7,9 @@ from functools import partial
 from random import Random
 from typing import Any, NamedTuple, Protocol
 
-from quorumbook.chaos.simulation.link import Link
-from quorumbook.chaos.simulation.scheduler import Action, Scheduler
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
+from quorumbook.cluster.testing.virtual.link import Link
+from quorumbook.cluster.testing.virtual.scheduler import Action, Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop
 
 _HIGH_WATER_BYTES = 64 << 10
 _PACKET_BYTES = 1_448

@@ -10,10 +10,10 @@ from collections.abc import Callable
 from random import Random
 from typing import Any
 
-from quorumbook.chaos.simulation.link import Link
-from quorumbook.chaos.simulation.scheduler import Action, Scheduler
-from quorumbook.chaos.simulation.stream import Forgery, VirtualStream
-from quorumbook.chaos.simulation.virtual_loop import VirtualLoop
+from quorumbook.cluster.testing.virtual.link import Link
+from quorumbook.cluster.testing.virtual.scheduler import Action, Scheduler
+from quorumbook.cluster.testing.virtual.stream import Forgery, VirtualStream
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop
 
 
 class VirtualServer:
