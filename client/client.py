@@ -33,6 +33,7 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.loop_binding import StaysHere
 from quorumbook.client.transport.session import TradeSession
 from quorumbook.client.transport.tls import Tls, context_of
+from quorumbook.config import chance
 
 DEFAULT_WINDOW = 1_024
 
@@ -76,7 +77,7 @@ class Client(StaysHere):
         check_kind(key, SigningKey, "key")
         rule_of("window", "int").check("window", window)
         chosen = timing or ClientTiming()
-        source = random or randomness.SystemRandom()
+        source = random or chance.source()
         context_of(tls)  # A file that cannot be used is a mistake now, later a reason to try again.
         self._waiters = ReplyWaiters()
         self._on_replies = on_replies

@@ -28,6 +28,8 @@ BUSY_SECONDS: Final = USUAL_LIMITS.lock
 """How long a transaction usually waits for the writer before it."""
 LOG_BYTES_KEPT: Final = 32 << 20
 """The write-ahead log grows while somebody keeps a read open. Afterwards it is cut to this size."""
+SCRATCH_FOLDERS: Final[set[Path]] = set()
+"""Those of running test exchanges, which delete their databases: no commit waits for the disk."""
 _STEPS_A_CHECK: Final = 200_000
 """Of SQLite's virtual machine, between two looks at the clock: a few milliseconds."""
 _CANNOT_WRITE: Final = (sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN, sqlite3.SQLITE_NOTADB)
@@ -215,6 +217,8 @@ class SqliteDatabase(Database):
             _use_write_ahead_log(connection, self.limits.connect)
             connection.execute(f"PRAGMA journal_size_limit = {LOG_BYTES_KEPT}")
             connection.execute("PRAGMA synchronous = FULL")  # A commit survives a loss of power.
+            if SCRATCH_FOLDERS and self._path.parent in SCRATCH_FOLDERS:
+                connection.execute("PRAGMA synchronous = OFF")
             connection.execute("PRAGMA foreign_keys = ON")
             connection.execute("PRAGMA cache_size = -65536")  # In KiB.
         except BaseException:

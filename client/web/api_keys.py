@@ -5,14 +5,13 @@ from __future__ import annotations  # `inspect.signature` would look for Wallet,
 from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 from urllib.parse import urlsplit
-from uuid import uuid4
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.units import usdc
 from quorumbook.client.web.addresses import origin_of
 from quorumbook.client.web.requests import ApiError, Json, WebApi, connect
 from quorumbook.client.web.values import Amount, amount, whole
-from quorumbook.config import clocks
+from quorumbook.config import chance, clocks
 from quorumbook.node.domain.commands import REGISTER_OWNER
 
 if TYPE_CHECKING:
@@ -45,7 +44,7 @@ async def create_api_key(
         api = WebApi(http, None)
 
         async def post(path: str, body: Json | None = None) -> Json:
-            return await api.send("POST", path, body, idempotency_key=str(uuid4()))
+            return await api.send("POST", path, body, idempotency_key=str(chance.new_uuid()))
 
         address = f"0x{wallet.address.hex()}"
         text = (await post("/v1/login/challenge", {"address": address}))["message"]

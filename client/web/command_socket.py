@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, Self
-from uuid import uuid4
 
 import msgspec
 from websockets.asyncio.client import ClientConnection
@@ -14,6 +13,7 @@ from websockets.protocol import State
 from quorumbook.client.web.api_errors import ApiError, Json, error_of
 from quorumbook.client.web.requests import REQUEST_SECONDS, ApiKey, signed_headers
 from quorumbook.client.web.streams import as_api_error, open_socket
+from quorumbook.config import chance
 from quorumbook.config.outgoing.messages import shown
 from quorumbook.config.outgoing.retries import PASSING_STATUSES, retry_after_s
 
@@ -60,7 +60,7 @@ class CommandSocket:
     @classmethod
     async def open(cls, url: str, key: ApiKey | None) -> Self:
         """Return a connection that may trade. Raises ApiError."""
-        target = f"/v1/stream?nonce={uuid4()}&ordered=true"
+        target = f"/v1/stream?nonce={chance.new_uuid()}&ordered=true"
         headers = signed_headers(key, "GET", target, b"")
         try:
             socket = await open_socket(url, target, headers)

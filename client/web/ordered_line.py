@@ -16,7 +16,6 @@ from collections.abc import Iterable
 from math import inf
 from operator import attrgetter
 from typing import Final
-from uuid import uuid4
 
 import msgspec
 
@@ -24,6 +23,7 @@ from quorumbook.client.web.api_errors import ApiError, Json, closed_error, copy_
 from quorumbook.client.web.command_socket import MESSAGE_BYTES_MAX, CommandSocket, NoSocketError
 from quorumbook.client.web.ordered_calls import Call, Kind, Scope, next_number
 from quorumbook.client.web.requests import PAUSE_SECONDS, WebApi
+from quorumbook.config import chance
 
 IN_FLIGHT_MAX: Final = 500
 """The server takes no more commands of one connection, apart from as many cancels again."""
@@ -48,7 +48,7 @@ class OrderedLine:
     def __init__(self, api: WebApi) -> None:
         """Use the address, the key and the patience of `api`."""
         self._api = api
-        self._key_prefix = uuid4().hex
+        self._key_prefix = chance.new_uuid().hex
         self._waiting: deque[Call] = deque()
         """In their order. A cancel stays here as long as later calls must wait for it."""
         self._cancels: dict[int, Call] = {}

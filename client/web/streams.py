@@ -2,12 +2,10 @@
 
 import asyncio
 import logging
-import random
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass, replace
 from typing import Final
-from uuid import uuid4
 
 import msgspec
 from websockets.asyncio.client import ClientConnection, connect
@@ -24,6 +22,7 @@ from quorumbook.client.web.requests import (
     signed_headers,
 )
 from quorumbook.client.web.values import Time, read
+from quorumbook.config import chance
 from quorumbook.config.outgoing.certificates import tls_context
 from quorumbook.config.outgoing.proxies import usable_proxy_of
 from quorumbook.config.outgoing.retries import PASSING_STATUSES
@@ -65,7 +64,8 @@ class Channel:
         give_up_at = clock() + self._patience_seconds
         while True:
             try:
-                target = f"/v1/stream?nonce={uuid4()}"  # A signature opens only one connection.
+                # A signature opens only one connection.
+                target = f"/v1/stream?nonce={chance.new_uuid()}"
                 headers = signed_headers(self._key, "GET", target, b"")
                 async with await open_socket(self._url, target, headers) as socket:
                     await self._subscribe(socket)
@@ -77,7 +77,7 @@ class Channel:
                 if error.status == "rejected" or (not self._has_worked and clock() > give_up_at):
                     raise error from None
                 pause = max(pause, error.wait_seconds)
-            await asyncio.sleep(pause * random.uniform(1, 1.5))  # noqa: S311 - only spreads the load
+            await asyncio.sleep(pause * chance.source().uniform(1, 1.5))
             pause = min(longest, 2 * pause)
 
     async def _subscribe(self, socket: ClientConnection) -> None:

@@ -9,7 +9,6 @@ from datetime import date
 from functools import wraps
 from inspect import markcoroutinefunction, signature
 from typing import Any, Concatenate, Final, Literal, NamedTuple, Self
-from uuid import uuid4
 
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.search_words import fold
@@ -35,6 +34,7 @@ from quorumbook.client.web.values import (
     read,
     whole,
 )
+from quorumbook.config import chance
 
 Side = Literal["buy", "sell"]
 TimeInForce = Literal["gtc", "gtd", "ioc", "fok", "post_only"]
@@ -136,7 +136,7 @@ class WebClient(MarketData):
     ) -> Json:
         """Send any request of the web API, signed and with retries, and return its JSON."""
         method = method.upper()
-        name = "" if method == "GET" else idempotency_key or str(uuid4())
+        name = "" if method == "GET" else idempotency_key or str(chance.new_uuid())
         texts = {
             key: str(one).lower() if isinstance(one, bool) else str(one)
             for key, one in given(query or {}).items()
@@ -528,7 +528,7 @@ class WebClient(MarketData):
         self, method: str, path: str, body: Json, form: type[Form], key: str
     ) -> Form:
         """Send a write over HTTP, and read its answer. Every error has its key."""
-        key = key or str(uuid4())
+        key = key or str(chance.new_uuid())
         return self._read(await self.request(method, path, body, idempotency_key=key), form, key)
 
     def _read[Form](self, answer: object, form: type[Form], key: str) -> Form:

@@ -1,7 +1,6 @@
 """Finds the cluster that a program works with."""
 
 import asyncio
-import random
 from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -15,6 +14,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.client.transport.tls import client_context
 from quorumbook.cluster.runtime.local.deployment import read_key
+from quorumbook.config import chance
 
 SILENCE_SECONDS: float = 60.0
 """Without a byte from a node: while a transaction takes long, nothing is read."""
@@ -31,7 +31,7 @@ class Source(NamedTuple):
     def reader(self, timing: ClientTiming = _TIMING) -> Reader:
         """Return a new reader of the exchange."""
         return Reader(
-            self.nodes, self.key, timing=timing, random=random.SystemRandom(), tls=self.authorities
+            self.nodes, self.key, timing=timing, random=chance.source(), tls=self.authorities
         )
 
     def ask[T](self, work: Callable[[Reader], Awaitable[T]], timing: ClientTiming = _TIMING) -> T:

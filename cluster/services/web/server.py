@@ -96,32 +96,9 @@ async def serve(services: Services, ready: Callable[[str], None]) -> bool:
     """Do the same with services that the caller has made."""
     settings = services.settings
     hub = Hub(services)
-    clob = ClobStreams(hub)
-    WebProtocol.sockets = Sockets(
-        connections_allowed(settings.connections),
-        lambda: len(hub.connections),
-        lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
-        lambda problem: services.counters.requests.update([("", problem.http_status)]),
-        services.connections,
-        services.share_of,
-        services.proxies.includes,
-        cancel_requests().includes,
-        FastPath(fast_endpoints(services), lambda: server.server_state.default_headers),
-        services.backends.headers,
-        services.admit_backend,
-    )
-    config = uvicorn.Config(
-        MeteredApp(make_app(services, PAGES), services),
-        http=WebProtocol,
-        ws="none",
-        lifespan="off",
-        log_config=None,
-        access_log=False,
-        proxy_headers=False,
-        server_header=False,
-        timeout_keep_alive=_KEEP_ALIVE_SECONDS,
-        timeout_graceful_shutdown=_END_SECONDS,
-    )
+    connections = connections_allowed(settings.connections)
+    WebProtocol.sockets = sockets_of(hub, connections, lambda: server.server_state.default_headers)
+    config = config_of(services)
     asyncio.get_running_loop().set_task_factory(metered_task)
     gc.set_threshold(_YOUNG_OBJECTS)
     listening = patiently(lambda: _listen(settings), settings.own)
@@ -145,6 +122,43 @@ async def serve(services: Services, ready: Callable[[str], None]) -> bool:
         hub.close()
         await services.close()
         _log.info("web_stopped", url=settings.url)
+
+
+def sockets_of(
+    hub: Hub, connections: int, default_headers: Callable[[], list[tuple[bytes, bytes]]]
+) -> Sockets:
+    """Return what up to so many connections share."""
+    services = hub.services
+    clob = ClobStreams(hub)
+    return Sockets(
+        connections,
+        lambda: len(hub.connections),
+        lambda request, peer: clob.accept(request, peer) or _accept(hub, request, peer),
+        lambda problem: services.counters.requests.update([("", problem.http_status)]),
+        services.connections,
+        services.share_of,
+        services.proxies.includes,
+        cancel_requests().includes,
+        FastPath(fast_endpoints(services), default_headers),
+        services.backends.headers,
+        services.admit_backend,
+    )
+
+
+def config_of(services: Services) -> uvicorn.Config:
+    """Return uvicorn's settings, with the application."""
+    return uvicorn.Config(
+        MeteredApp(make_app(services, PAGES), services),
+        http=WebProtocol,
+        ws="none",
+        lifespan="off",
+        log_config=None,
+        access_log=False,
+        proxy_headers=False,
+        server_header=False,
+        timeout_keep_alive=_KEEP_ALIVE_SECONDS,
+        timeout_graceful_shutdown=_END_SECONDS,
+    )
 
 
 def _listen(settings: WebSettings) -> socket.socket:

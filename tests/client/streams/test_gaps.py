@@ -211,7 +211,7 @@ async def test_resubscribing_with_events_in_flight_reports_no_gap(node: SingleNo
             while not node.gateway.command_queue.count:
                 await asyncio.sleep(0)
             node.held = False
-            node._drive()
+            node.drive()
             following.close()
             following = await follow(1)
             await placing

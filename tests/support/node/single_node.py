@@ -1,7 +1,7 @@
 """A node without consensus, for socket tests.
 
-It has the real venue and gateway, wired in the same order as in the runtime, and a log that commits
-at once. A test can make it lose leadership or pause commits.
+It is the node of a test exchange, with a log that a test stamps. A test can make it lose leadership
+or pause commits.
 """
 
 import asyncio
@@ -14,16 +14,15 @@ from typing import Any
 
 from nacl.signing import SigningKey
 
+from quorumbook.cluster.testing.lone_node import LoneNode
 from quorumbook.node.domain.entries import ENTRY_HEADER_SIZE, NEWEST_RULES, RULES_VERSION
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.engine.markets.outages import LONGEST_GAP_NS, LONGEST_RECOVERY_NS
 from quorumbook.node.engine.venue import Venue
-from quorumbook.node.gateway.gateway import Gateway
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
-from quorumbook.node.gateway.interfaces import BarrierLostError, GatewayIdentity, LeaderAddress
+from quorumbook.node.gateway.interfaces import BarrierLostError, LeaderAddress
 from quorumbook.node.telemetry.admin_command_log import AdminCommandLog
 from quorumbook.node.telemetry.tracing import Tracer
-from tests.support.node.parts import reads_of
 
 CLUSTER_ID = bytes(range(16))
 OPERATOR = SigningKey(b"operator".ljust(32, b"."))
@@ -53,7 +52,7 @@ class History:
         return iter([group for group in self.groups if group[0] > index])
 
 
-class SingleNode:
+class SingleNode(LoneNode):
     """One node that is its own leader."""
 
     def __init__(
@@ -68,11 +67,7 @@ class SingleNode:
     ) -> None:
         """Compose it around `venue`, a fresh one by default. Call inside a running loop."""
         self.node = node
-        self.venue = venue or Venue(
-            Genesis(CLUSTER_ID, 0, bytes(OPERATOR.verify_key), default_limits(), NEWEST_RULES)
-        )
         self.history = history or History()
-        self.is_leader = True
         self.leader: LeaderAddress | None = None
         self.held = False
         self.barriers_fail = False
@@ -84,14 +79,14 @@ class SingleNode:
         self.notes: list[tuple[str, dict[str, Any]]] = []
         """What is to be audited: events and their facts."""
         self.acts = AdminCommandLog(self._note, {})
-        self._driving = False
-        self.gateway = Gateway(
-            identity=GatewayIdentity(self.venue.genesis.cluster_id, node),
+        genesis = Genesis(CLUSTER_ID, 0, bytes(OPERATOR.verify_key), default_limits(), NEWEST_RULES)
+        super().__init__(
+            venue or Venue(genesis),
+            self.history,
+            lambda: 0,
+            urandom,
+            node=node,
             limits=limits or GatewayLimits(),
-            view=reads_of(self.venue),
-            leadership=self,
-            history=self.history,
-            random_bytes=urandom,
             note=self._note,
             tls=tls,
             tracer=tracer,
@@ -103,16 +98,6 @@ class SingleNode:
     def audited(self, event: str, fact: str) -> list[Any]:
         """Return the field `fact` of each audit line with this event name."""
         return [facts[fact] for name, facts in self.notes if name == event]
-
-    @property
-    def ready(self) -> bool:
-        """Whether it is the leader. A leader is ready at once."""
-        return self.is_leader
-
-    def without_rules(self, version: int) -> int:
-        """Return 0: every node supports all rules."""
-        del version
-        return 0
 
     state_age_seconds = 0.0
 
@@ -130,12 +115,6 @@ class SingleNode:
             raise BarrierLostError
         return self.venue.log_index
 
-    def request_proposal(self) -> None:
-        """Commit the queued commands in the next loop iteration."""
-        if not self._driving:
-            self._driving = True
-            asyncio.get_running_loop().call_soon(self._drive)
-
     def pause_commits(self) -> None:
         """Commit nothing until `resume_commits`."""
         self.held = True
@@ -145,14 +124,10 @@ class SingleNode:
         self.held = False
         self.request_proposal()
 
-    def _drive(self) -> None:
-        self._driving = False
-        if self.held or not self.is_leader:
-            return
-        while (taken := self.gateway.take(1 << 20)) is not None:
-            self.commit(*taken)
-        while self.venue.work_pending:  # Like a leader, commit empty entries for pending jobs.
-            self.commit([], 0)
+    def drive(self) -> None:
+        """Commit the queued commands, unless the test holds them back."""
+        if self.is_leader and not self.held:
+            super().drive()
 
     def commit(self, records: list[bytes], count: int) -> None:
         """Apply one log entry here and on the peers, and publish its replies and events."""
@@ -179,9 +154,7 @@ class SingleNode:
 
     def apply(self, index: int, group: bytes) -> None:
         """Apply a committed entry and publish its results, without yielding to the loop."""
-        self.venue.apply(index, group)
-        self.history.append(index, self.venue.events)
-        self.gateway.publish(self.venue.replies, self.venue.events)
+        super().apply(index, group)
         self.acts.applied(self.venue, group)
 
     def lose_leadership(self, to: LeaderAddress | None = None) -> None:

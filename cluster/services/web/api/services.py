@@ -6,7 +6,6 @@ from collections.abc import Callable, Coroutine, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from random import Random
 from typing import Final
 
 from quorumbook.client import ClientError, load_key
@@ -76,7 +75,7 @@ from quorumbook.cluster.services.web.users.parlay_house import House
 from quorumbook.cluster.services.web.users.play import Play
 from quorumbook.cluster.services.web.users.retries import Retries, follow_orders
 from quorumbook.cluster.services.web.users.rewards import Rewards
-from quorumbook.config import clocks
+from quorumbook.config import chance, clocks
 from quorumbook.node.telemetry.histogram import Histogram
 
 VAULT_SECONDS: Final = 10.0
@@ -365,12 +364,16 @@ class Services:
     def _reader(self) -> Reader:
         timing = ClientTiming()
         return Reader(
-            self.nodes, self._broker, timing=timing, random=Random(), tls=self.authorities
+            self.nodes, self._broker, timing=timing, random=chance.source(), tls=self.authorities
         )
 
     def _reader_at(self, address: Address) -> Reader:
         return OneNodeReader(
-            [address], self._broker, timing=ClientTiming(), random=Random(), tls=self.authorities
+            [address],
+            self._broker,
+            timing=ClientTiming(),
+            random=chance.source(),
+            tls=self.authorities,
         )
 
     def _client(self) -> BrokerClient:

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from random import SystemRandom
 from typing import Annotated, Any, Final
 
 import msgspec
@@ -64,6 +63,7 @@ from quorumbook.cluster.services.web.views.order_views import (
     require_change,
     with_uuid,
 )
+from quorumbook.config import chance
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.commands import EVEN_IF_WAITING
 
@@ -359,9 +359,6 @@ async def cancel_batch(call: Call, body: BatchCancel) -> BatchCancelled:
     )
 
 
-_RANDOM: Final = SystemRandom()
-
-
 async def use_first_key(call: Call, orders: Sequence[OrderRequest]) -> None:
     """Give a copy of a signed request the idempotency key of the original. Raises Problem."""
     # The signature covers ids in the body.
@@ -418,5 +415,5 @@ def default_client_order_id(call: Call, number: int = 0) -> int:
     That of a request with an idempotency key is always the same, and the exchange takes it once.
     """
     if not call.idempotency_key:
-        return _RANDOM.getrandbits(52) + 1  # JavaScript reads numbers below 2^53 exactly.
+        return chance.source().getrandbits(52) + 1  # JavaScript reads numbers below 2^53 exactly.
     return order_id_for_key(call.account, call.idempotency_key, number)

@@ -12,7 +12,6 @@ Three things could let a later command run before the repeat of an earlier one:
 import asyncio
 from collections import deque
 from enum import Enum, auto
-from random import SystemRandom
 from typing import Final
 
 from quorumbook.client import Reply
@@ -27,7 +26,7 @@ from quorumbook.cluster.services.web.transport.http.problems import (
     Problem,
 )
 from quorumbook.cluster.services.web.views.meaning import Order
-from quorumbook.config import clocks
+from quorumbook.config import chance, clocks
 
 CANCEL_SECONDS: Final = 0.02
 """The longest wait of a cancel for earlier commands of its connection."""
@@ -36,7 +35,6 @@ CAREFUL_SECONDS: Final = 10.0
 TOO_FAST: Final = frozenset({"rate_exceeded", "agent_rate_exceeded"})
 STEP_ASIDE: Final = frozenset({"market_not_open", "paused_post_only", "order_waiting"})
 """These refusals concern one market or order, and can last for an hour. They hold nothing up."""
-_RANDOM: Final = SystemRandom()
 
 
 class Effect(Enum):
@@ -155,7 +153,7 @@ class OrderedTurn(Turn):
             self.leave()
         if self.effect is Effect.CANCELS_KNOWN:
             return orders
-        return OrderEntry(_TurnSender(orders.sender, self), _RANDOM)
+        return OrderEntry(_TurnSender(orders.sender, self), chance.source())
 
     def check_rejection(self) -> None:
         """Raise Problem if a rejection may be that of a no-op in the command's place."""
