@@ -13,6 +13,7 @@ import asyncio
 from bisect import insort
 from collections import deque
 from collections.abc import Iterable
+from itertools import count
 from math import inf
 from operator import attrgetter
 from typing import Final
@@ -48,7 +49,7 @@ class OrderedLine:
     def __init__(self, api: WebApi) -> None:
         """Use the address, the key and the patience of `api`."""
         self._api = api
-        self._key_prefix = chance.new_uuid().hex
+        self._key_prefix, self._key_numbers = chance.new_uuid().hex, count(1)
         self._waiting: deque[Call] = deque()
         """In their order. A cancel stays here as long as later calls must wait for it."""
         self._cancels: dict[int, Call] = {}
@@ -109,7 +110,7 @@ class OrderedLine:
 
     def new_key(self) -> str:
         """Return an idempotency key."""
-        return f"{self._key_prefix}-{next_number()}"
+        return f"{self._key_prefix}-{next(self._key_numbers)}"
 
     def cover(self, cancel: Call, scope: Scope) -> None:
         """End the earlier calls in a cancel's scope, now or when they would be sent."""

@@ -7,11 +7,12 @@ import socket
 from collections.abc import Callable
 from contextvars import Context
 from dataclasses import dataclass
+from itertools import count
 from random import Random
 from typing import Any, Final
 
 from quorumbook.cluster.testing.virtual.link import Link
-from quorumbook.cluster.testing.virtual.network import Network
+from quorumbook.cluster.testing.virtual.network import Network, VirtualServer
 from quorumbook.cluster.testing.virtual.scheduler import Scheduler
 from quorumbook.cluster.testing.virtual.stream import END, VirtualStream
 from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop
@@ -19,6 +20,8 @@ from quorumbook.cluster.testing.virtual.virtual_loop import VirtualLoop
 SERVERS: Final = "127.0.0.1"
 WEB_PORT: Final = 9
 """Nothing serves there, so a real client that is given such an address reaches no exchange."""
+NODE_PORT: Final = 7
+_FIRST_FREE_PORT: Final = 40_000
 _NEAR_NS: Final = 10_000
 """Between the exchange's own programs."""
 _ANSWER: Final = b'{"type":"answer","id":'
@@ -159,6 +162,25 @@ class ClientNetwork(Network):
         self.faults[address] = _Faults()
         return address
 
+    def listen(
+        self, loop: VirtualLoop, factory: Callable[[], asyncio.Protocol], host: str, port: int
+    ) -> VirtualServer:
+        """Listen on the one host that there is. Port 0 is any free one. Raises OSError."""
+        del host
+        free = (port for port in count(_FIRST_FREE_PORT) if (SERVERS, port) not in self._servers)
+        return super().listen(loop, factory, SERVERS, port or next(free))
+
+    def _pair(
+        self, dialler: VirtualLoop, server: VirtualServer, address: str = SERVERS
+    ) -> tuple[VirtualStream, VirtualStream]:
+        if server.address[1] == NODE_PORT:
+            return super()._pair(dialler, server)
+        ours = _WebStream(self, dialler, address, SERVERS)
+        theirs = _WebStream(self, server.loop, SERVERS, address)
+        ours.peer, theirs.peer = theirs, ours
+        self._streams.append((ours, theirs))
+        return ours, theirs
+
     async def dial(
         self, loop: VirtualLoop, factory: Callable[[], asyncio.Protocol], host: str, port: int
     ) -> tuple[VirtualStream, asyncio.Protocol]:
@@ -173,11 +195,8 @@ class ClientNetwork(Network):
         if self.scheduler.now_ns < self.faults[host].offline_until_ns:
             raise ConnectionRefusedError(errno.ECONNREFUSED, "the test has taken this user offline")
         server, protocol = self._servers[SERVERS, WEB_PORT], factory()
-        ours = _WebStream(self, loop, host, SERVERS)
-        theirs = _WebStream(self, server.loop, SERVERS, host)
-        ours.peer, theirs.peer = theirs, ours
-        self._streams.append((ours, theirs))
-        server.loop.call_soon(lambda: theirs.attach(server.factory()), context=Context())
+        ours, theirs = self._pair(loop, server, host)
+        server.loop.call_soon(theirs.attach, server.factory(), context=Context())
         ours.attach(protocol)
         return ours, protocol
 

@@ -16,6 +16,7 @@ from quorumbook.client import Client
 from quorumbook.client.commands.administration import Administration
 from quorumbook.client.errors import ArgumentError
 from quorumbook.client.history.sqlite import SCRATCH_FOLDERS
+from quorumbook.client.loop_thread import LoopThread
 from quorumbook.client.units import usdc
 from quorumbook.client.wallet import Wallet
 from quorumbook.client.web.api_keys import create_api_key
@@ -138,6 +139,7 @@ class Exchange:
         with (
             self.world.replacing(),
             patch.object(WebProtocol, "sockets", self.servers.sockets, create=True),
+            patch.object(LoopThread, "__init__", _refuse_thread),
         ):
             yield
 
@@ -272,6 +274,10 @@ class Exchange:
                 "a test exchange works only in its own event loop: await this within "
                 "`exchange.run(...)`, and let no other plugin of pytest run the test"
             )
+
+
+def _refuse_thread(*_: object, **__: object) -> None:
+    raise RuntimeError("a blocking client waits in real time: on a test exchange, use WebClient")
 
 
 def _seconds(name: str, value: float) -> float:

@@ -23,14 +23,14 @@ from quorumbook.cluster.services.web.api.stream.hub import Hub
 from quorumbook.cluster.services.web.server import config_of, sockets_of
 from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.cluster.services.web.transport.fairness.metering import metered_task
-from quorumbook.cluster.testing.client_network import SERVERS, WEB_PORT
+from quorumbook.cluster.testing.client_network import NODE_PORT, SERVERS, WEB_PORT
 from quorumbook.cluster.testing.timed_node import TimedNode
 from quorumbook.cluster.testing.world import World
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.terms import Role
 
-NODE: Final = Address(SERVERS, 7)
+NODE: Final = Address(SERVERS, NODE_PORT)
 _LOOK_SECONDS: Final = 0.05
 
 
@@ -93,11 +93,16 @@ class Servers:
         services.start()
         services.keep_running(hub.send_heartbeats())
         self._ending.push_async_callback(_end, world.start(world.servers, services.interrupted()))
-        await world.servers.create_server(lambda: WebProtocol(config, state, {}), SERVERS, WEB_PORT)
+        await world.servers.create_server(
+            lambda: WebProtocol(config, state, {}, world.servers), SERVERS, WEB_PORT
+        )
 
     def new_url(self) -> str:
         """Return the site's address for one more user."""
-        url, settings = f"http://{self._world.network.new_address()}:{WEB_PORT}", self.services.settings
+        url, settings = (
+            f"http://{self._world.network.new_address()}:{WEB_PORT}",
+            self.services.settings,
+        )
         force_setattr(settings, "urls", (*settings.urls, url))  # Logins are only for those.
         return url
 

@@ -9,6 +9,7 @@ import asyncio
 from collections.abc import Callable
 from random import Random
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from quorumbook.cluster.testing.virtual.link import Link
 from quorumbook.cluster.testing.virtual.scheduler import Action, Scheduler
@@ -31,6 +32,7 @@ class VirtualServer:
         self.factory = factory
         self.address = address
         self.sockets = [self]
+        self.accepted = WeakKeyDictionary[VirtualStream, None]()
         self._network = network
 
     def getsockname(self) -> tuple[str, int]:
@@ -40,6 +42,11 @@ class VirtualServer:
     def close(self) -> None:
         """Stop listening."""
         self._network.forget(self)
+
+    def close_clients(self) -> None:
+        """Close the connections that it has accepted."""
+        for stream in self.accepted:
+            stream.close()
 
     async def wait_closed(self) -> None:
         """Return at once."""
@@ -116,6 +123,7 @@ class Network:
                 back.carry(lambda: _tell(loop, _refuse, connected, host, port))
                 return
             ours, theirs = self._pair(loop, server)
+            server.accepted[theirs] = None
             theirs.open(server.factory())
             back.carry(lambda: _tell(loop, _connect, connected, ours))
 

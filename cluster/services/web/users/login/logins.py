@@ -42,7 +42,7 @@ from quorumbook.cluster.services.web.users.login.tables import (
     slot_of,
 )
 from quorumbook.cluster.services.web.users.login.unused_keys import UnusedKeys
-from quorumbook.config import clocks
+from quorumbook.config import chance, clocks
 from quorumbook.node.domain.identifiers import PUBLIC_KEY_SIZE
 
 __all__ = ["COOKIE", "LOGIN_SECONDS", "ApiKey", "Logins"]
@@ -437,7 +437,8 @@ def new_key(
     slot: int = 0,
 ) -> ApiKey:
     """Return the row of a new API key. With a slot above 0, it has that approval's budget."""
-    name, allowed = secrets.token_hex(8) + (f"-{slot}" if slot else ""), " ".join(networks)
+    name = chance.source().randbytes(8).hex() + (f"-{slot}" if slot else "")  # It is no secret.
+    allowed = " ".join(networks)
     return ApiKey(name, account, label, access, allowed, now_ms(), expires_at, owner, 0)
 
 

@@ -101,7 +101,7 @@ async def run_walks(stage, seeds, drive, *, is_calm=False):
 
     async def walk_in(lane):
         for seed in seeds:
-            seen.update(await _walk(stage, lane, seed, drive, is_calm=is_calm))
+            seen.update(await walk(stage, lane, seed, drive, is_calm=is_calm))
 
     async def disturb():
         random = Random(0)
@@ -120,7 +120,8 @@ async def run_walks(stage, seeds, drive, *, is_calm=False):
     return seen + stage.faults
 
 
-async def _walk(stage, lane, seed, drive, *, is_calm):
+async def walk(stage, lane, seed, drive, *, is_calm):
+    """Check the promises for one seed, and count its results and faults."""
     (key, other_key, delayed_market), random, url = lane, Random(seed), stage.venue.url
     steps = random_steps(random, stage.titles, delayed_market)
     fault_rate = 0 if is_calm else random.choice((0, 0.1, 0.3))

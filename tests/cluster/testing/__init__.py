@@ -1,0 +1,1 @@
+"""Tests of the exchange in one process, and of backtests."""
