@@ -4,6 +4,7 @@ For pytest, this module is also a plugin. PYTEST_DONT_REWRITE, so a test may imp
 """
 
 try:
+    from quorumbook.cluster.testing.backtest.own_orders import export_account
     from quorumbook.cluster.testing.exchange import Exchange, User
     from quorumbook.cluster.testing.world import StuckError
 except ModuleNotFoundError as error:
@@ -12,5 +13,5 @@ except ModuleNotFoundError as error:
     wanted = "quorumbook.testing needs more packages: pip install 'quorumbook[web]'"
     raise ImportError(wanted) from error
 
-__all__ = ["Exchange", "StuckError", "User"]
+__all__ = ["Exchange", "StuckError", "User", "export_account"]
 pytest_plugins = ["quorumbook.cluster.testing.pytest_plugin"]

@@ -70,6 +70,7 @@ _COMMANDS = {
         "shares": "split cash into shares and merge them back, without a trade",
         "group": "limit how much a group of orders fills within fifteen seconds",
         "agent": "let AI agents trade within a budget",
+        "backtest": "run a bot against recorded days, on the real engine",
         "history": "query past fills, orders, candles, positions and profit",
     },
     "Services": {

@@ -7,7 +7,7 @@ import asyncio
 import logging
 import sys
 import time
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent.futures import Executor, Future
 from contextlib import ExitStack, contextmanager
 from random import Random
@@ -134,6 +134,15 @@ class World:
             ending.callback(setattr, self, "_thread", 0)
             yield
 
+    @contextmanager
+    def real_monotonic(self) -> Iterator[None]:
+        """Let the monotonic clock be the real one within the block, for a display of progress."""
+        thread, self._thread = self._thread, 0
+        try:
+            yield
+        finally:
+            self._thread = thread
+
     def _divert_log(self, _: object, level: str, line: EventDict) -> EventDict:
         """Keep the exchange's lines out of the test's output. Warnings go to Python's log."""
         if self.scheduler.running is not self.servers:
@@ -173,16 +182,10 @@ class World:
                 "a test exchange has an event loop of its own, but another one is running: call "
                 "`run` from code that is not async"
             )
-        scheduler, is_awaited = self.scheduler, True
         with self.replacing():
             task = loop.create_task(work)
-            task.add_done_callback(lambda _: is_awaited and scheduler.stop())
             try:
-                scheduler.stopped = self._failure is not None
-                scheduler.run_until(scheduler.now_ns + round(seconds * 1e9))
-                failure, self._failure = self._failure, None
-                if failure is not None:
-                    raise failure
+                self.run_until_done([task], seconds)
                 if not task.done():
                     raise StuckError(
                         f"the test still waits after {seconds:,g} seconds of the exchange's time. "
@@ -191,8 +194,21 @@ class World:
                     )
                 return task.result()
             finally:
-                is_awaited = False
                 task.cancel()
+
+    def run_until_done(self, futures: Sequence[asyncio.Future[Any]], seconds: float) -> None:
+        """Let at most so many seconds pass, until one future is done. Raises what `fail` got."""
+        scheduler, is_awaited = self.scheduler, True
+        for future in futures:
+            future.add_done_callback(lambda _: is_awaited and scheduler.stop())
+        scheduler.stopped = self._failure is not None
+        try:
+            scheduler.run_until(scheduler.now_ns + round(seconds * 1e9))
+        finally:
+            is_awaited = False
+        failure, self._failure = self._failure, None
+        if failure is not None:
+            raise failure
 
     def end_tasks(self, loop: ProgramLoop) -> None:
         """Cancel the tasks of a loop, and close its generators, as `asyncio.run` does."""

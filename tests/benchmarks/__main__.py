@@ -22,6 +22,7 @@ PARTS: Final = {
     "web": ("web", "REST orders, bets and the web client, beside etcd's JSON gateway"),
     "recorder": ("recorder", "how fast the recorder catches up"),
     "webhooks": ("webhooks", "how many fills a second one receiver gets"),
+    "backtest": ("backtest", "a test exchange's start, and the speed and truth of backtests"),
     "onboarding": ("onboarding", "how fast one backend onboards new wallets, and their gas"),
     "final": ("final.loads", "thousands of logged-in pages"),
     "crowd": ("crowd.joints", "visitors and viewers among a million wallets"),

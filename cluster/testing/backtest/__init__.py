@@ -1,0 +1,1 @@
+"""Replays recorded days on the real engine, with or without a bot."""

@@ -1,0 +1,239 @@
+"""Runs a backtest: the recorded days, and a bot that trades among them in virtual time."""
+
+import asyncio
+import traceback
+from collections.abc import Callable, Coroutine, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from decimal import Decimal
+from pathlib import Path
+from typing import Any, Final, TextIO
+
+from nacl.signing import SigningKey
+
+from quorumbook.client.history.day_files import read_batches, read_rows
+from quorumbook.cluster.testing.backtest.bot_program import run_program
+from quorumbook.cluster.testing.backtest.own_orders import OwnOrders
+from quorumbook.cluster.testing.backtest.replay import Cancels, Replay
+from quorumbook.cluster.testing.backtest.results import Results
+from quorumbook.cluster.testing.backtest.selection import Row, find_markets, period
+from quorumbook.cluster.testing.exchange import Exchange
+from quorumbook.cluster.testing.servers import launch_genesis
+from quorumbook.node.consensus.log_entry import build_entry
+from quorumbook.node.engine.venue import Venue
+
+_PREPARING_SECONDS: Final = 10
+"""The exchange starts so long before the first row."""
+_STRETCH_NS: Final = 60 * 10**9
+"""Without a bot, so much is replayed between two reports of progress."""
+_FOR_EVER: Final = 1e9
+Progress = Callable[[int, int, int], None]
+"""Gets the start, the current time and the latest possible end, in nanoseconds."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Backtest:
+    """All that decides the result of a backtest, beside the bot."""
+
+    paths: Sequence[Path]
+    markets: Sequence[str] = ()
+    since_ns: int = 0
+    until_ns: int = 0
+    latency: float = 0.02
+    """Seconds for each way between the bot and the exchange."""
+    cash: Decimal = Decimal(10_000)
+    cancels: Cancels = Cancels.NEWEST
+    without: Path | None = None
+    limits: Mapping[str, int] = field(default_factory=dict)
+
+
+@dataclass(slots=True)
+class Outcome:
+    """What has come of a backtest."""
+
+    backtest: Backtest
+    start_ns: int
+    end_ns: int
+    replay: Replay
+    own_orders: OwnOrders | None
+    replayed_lots: int = 0
+    """The volume in the engine, for a replay without a bot."""
+    results: Results | None = None
+    bot: Sequence[str] = ()
+    failure: str = ""
+    """Why the bot has ended the backtest early."""
+
+
+class _Over(BaseException):
+    """Ends the bot's program when the rows have ended."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Rows:
+    start_ns: int
+    latest_ns: int
+    opening: list[Row]
+    rest: Iterator[Row]
+    own_orders: OwnOrders | None
+
+
+def _rows_of(backtest: Backtest) -> _Rows:
+    markets = find_markets(backtest.paths, backtest.markets) if backtest.markets else None
+    rows = read_rows(backtest.paths, markets)
+    own = None if backtest.without is None else OwnOrders(backtest.without)
+    start_ns, opening, rest = period(
+        own.left_out_of(rows) if own else rows, backtest.since_ns, backtest.until_ns
+    )
+    ends = (batch["stamp_ns"][-1].value for batch in read_batches(backtest.paths[-1:]))
+    end_ns = max(start_ns, *ends, 0)
+    return _Rows(start_ns, min(end_ns, backtest.until_ns or end_ns), opening, rest, own)
+
+
+def replay_alone(backtest: Backtest, progress: Progress = lambda *_: None) -> Outcome:
+    """Replay the days on an engine alone. Raises DeploymentError, DayFilesError."""
+    rows = _rows_of(backtest)
+    venue = Venue(launch_genesis(bytes(16), SigningKey(bytes(32)), backtest.limits))
+    rules = venue.rules_version
+
+    def commit(records: list[bytes], count: int, stamp_ns: int) -> None:
+        venue.apply(venue.log_index + 1, build_entry(records, count, stamp_ns, rules_version=rules))
+
+    replay = Replay(venue, commit, rows.start_ns, backtest.cancels)
+    next_ns = rows.start_ns
+    replay.feed(iter(rows.opening), next_ns)
+    while next_ns:
+        progress(rows.start_ns, next_ns, rows.latest_ns)
+        next_ns = replay.feed(rows.rest, next_ns + _STRETCH_NS)
+    replay.compare_books()
+    lots = replay.markets.volume
+    return Outcome(backtest, rows.start_ns, replay.session.stamp_ns, replay, rows.own_orders, lots)
+
+
+def run_bot(
+    backtest: Backtest,
+    bot: Path,
+    words: Sequence[str],
+    output: TextIO,
+    progress: Progress = lambda *_: None,
+) -> Outcome:
+    """Run a Python file against the days. Raises DeploymentError, DayFilesError."""
+    rows = _rows_of(backtest)
+    start = datetime.fromtimestamp(rows.start_ns // 10**9 - _PREPARING_SECONDS, UTC)
+    options: dict[str, Any] = {"latency": backtest.latency, "limits": backtest.limits}
+    with Exchange(start=start, max_seconds=_FOR_EVER, **options) as exchange, exchange.active():
+        run = _Run(exchange, backtest, rows, progress)
+        variables = exchange.run(run.prepare())
+        failure = ""
+        try:
+            run_program(bot, words, variables, run.run_main, output)
+        except _Over:
+            pass
+        except SystemExit as error:
+            failure = f"it has exited with {error.code}" if error.code else ""
+        except Exception as error:  # noqa: BLE001 - whatever the bot raises
+            traceback.print_exc(file=output)
+            failure = f"{type(error).__name__}: {error}"
+        if run.interruption is not None:
+            raise run.interruption
+        if not (failure or run.has_started):
+            failure = "it has not called asyncio.run"
+        if not failure and not run.is_over.done():  # Its orders and positions are still there.
+            exchange.run(asyncio.wait([run.is_over]))
+        if run.interruption is not None:
+            raise run.interruption
+        run.finish()
+        outcome = Outcome(backtest, rows.start_ns, run.end_ns, run.replay, rows.own_orders)
+        outcome.results, outcome.bot, outcome.failure = run.results, [bot.name, *words], failure
+        return outcome
+
+
+class _Run:
+    """Feeds each row at its time, in the servers' loop."""
+
+    replay: Replay
+    results: Results
+
+    def __init__(
+        self, exchange: Exchange, backtest: Backtest, rows: _Rows, progress: Progress
+    ) -> None:
+        self._exchange, self._backtest, self._rows = exchange, backtest, rows
+        self._world, self._node, self._progress = exchange.world, exchange.servers.node, progress
+        self.is_over: Final = exchange.world.test.create_future()
+        self.has_started = False
+        self.end_ns = 0
+        self.interruption: BaseException | None = None
+        """Ctrl-C or a damaged file. The bot's own handlers must not hide it."""
+
+    async def prepare(self) -> dict[str, str]:
+        """Build the first books, wait for the start, and return the bot's variables."""
+        world, node, rows = self._world, self._node, self._rows
+        user = await self._exchange.add_user(self._backtest.cash)
+        await self._exchange.operator.close()
+
+        def build() -> None:
+            self.replay = Replay(
+                node.venue,
+                lambda records, count, _: node.commit(records, count),
+                rows.start_ns,
+                self._backtest.cancels,
+            )
+            self.replay.feed(iter(rows.opening), rows.start_ns)
+            self.results = Results(user.account, self.replay.markets, rows.start_ns)
+            node.on_entry = self.results.take
+            self._at(rows.start_ns, self._feed)
+            self._at(rows.start_ns + self.results.step_ns, self._sample)
+
+        world.servers.call_soon(build)
+        await asyncio.sleep(max(0, rows.start_ns - world.time_ns()) / 1e9)
+        return user.environment
+
+    def _at(self, time_ns: int, work: Callable[[], None]) -> None:
+        self._world.servers.call_later((time_ns - self._world.time_ns()) / 1e9, work)
+
+    def _feed(self) -> None:
+        if self.end_ns:
+            return
+        try:
+            next_ns = self.replay.feed(self._rows.rest, self._world.time_ns())
+        except Exception as error:  # noqa: BLE001 - `run_bot` raises it
+            self.interruption, next_ns = error, 0
+        if next_ns:
+            self._at(next_ns, self._feed)
+        else:
+            self.finish()
+
+    def _sample(self) -> None:
+        if self.end_ns:
+            return
+        now_ns, rows = self._world.time_ns(), self._rows
+        self.results.sample(now_ns)
+        with self._world.real_monotonic():
+            self._progress(rows.start_ns, now_ns, rows.latest_ns)
+        self._at(now_ns + self.results.step_ns, self._sample)
+
+    def finish(self) -> None:
+        """Take the last sample. What the bot does while it ends does not count."""
+        if not self.end_ns:
+            self.end_ns = self._world.time_ns()
+            self.results.sample(self.end_ns)
+            self._node.on_entry = lambda _: None
+            self.is_over.set_result(None)
+
+    def run_main(self, main: Coroutine[Any, Any, Any]) -> Any:  # noqa: ANN401 - the bot's
+        """Do what `asyncio.run` does. At the end of the rows, cancel the bot as Ctrl-C would."""
+        self.has_started = True
+        world = self._world
+        task = world.test.create_task(main)
+        try:
+            world.run_until_done([task, self.is_over], _FOR_EVER)
+        except KeyboardInterrupt as error:
+            self.interruption = error
+            raise _Over from None
+        finally:
+            with suppress(Exception):  # A bot that does not end has its result all the same.
+                if self.interruption is None:
+                    world.end_tasks(world.test)
+        if self.is_over.done():
+            raise _Over
+        return task.result()
