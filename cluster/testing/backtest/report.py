@@ -21,12 +21,12 @@ _ASSUMPTIONS: Final = (
     "Nobody reacts to the bot: all others add, cancel and take what they did without it.",
     "An order of the bot waits behind the size that its price has when it arrives.",
     (
-        "A recorded trade takes up to its size and price, from the bot too. A recorded order that "
-        "crosses one of the bot trades with it."
+        "A recorded trade takes up to its size and price, from the bot too. A recorded order "
+        "that crosses one of the bot trades with it."
     ),
     (
-        "Size that the bot takes stays away until others add more. Size that is left because the bot "
-        "got a trade is cancelled."
+        "Size that the bot takes stays away until others add more. Size that is left "
+        "because the bot got a trade is cancelled."
     ),
     (
         "Each market counts by itself, also in an event with one winner. Halts are the recorded ones, "

@@ -45,8 +45,8 @@ def page_of(report: Mapping[str, Any]) -> str:
         f"<main><h1>Backtest of {title}</h1>",
         (
             f"<p>From {report['from']} to {report['to']}, with {escape(report['cash'])} USDC and "
-            f"{report['latency_ms']:g} ms each way. Recorded markets: {recorded['markets']:,}, depth "
-            f"changes: {recorded['depth_changes']:,}, trades: {recorded['trades']:,}.</p>"
+            f"{report['latency_ms']:g} ms each way. Recorded markets: {recorded['markets']:,}, "
+            f"depth changes: {recorded['depth_changes']:,}, trades: {recorded['trades']:,}.</p>"
         ),
         *(f'<p class="warning">{escape(text)}</p>' for text in [*failures, *report["warnings"]]),
         "<dl>",

@@ -55,7 +55,7 @@ class Scheduler:
     def enter(self, loop: asyncio.AbstractEventLoop | None) -> None:
         """Let asyncio treat `loop` as the running one. This costs a system call."""
         if self.running is not loop:
-            asyncio._set_running_loop(loop)  # noqa: SLF001 - as every loop does
+            asyncio._set_running_loop(loop)
             self.running = loop
 
     def _pass_time(self, end_ns: int) -> None:

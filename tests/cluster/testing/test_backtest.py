@@ -66,7 +66,8 @@ class Day:
         bot.write_text(
             "import asyncio, os\nfrom datetime import *\nfrom quorumbook import *\n"
             "async def main():\n"
-            "  async with WebClient(*map(os.getenv, ['QUORUMBOOK_URL', 'QUORUMBOOK_KEY'])) as client:\n"
+            "  url, key = os.environ['QUORUMBOOK_URL'], os.environ['QUORUMBOOK_KEY']\n"
+            "  async with WebClient(url, key) as client:\n"
             f"{indent(dedent(body), '    ')}\n"
             "asyncio.run(main())\n"
         )

@@ -176,7 +176,7 @@ def test_streams_pass_the_proxy_of_a_launch_with_tls_and_go_on_after_its_restart
 
 def test_example_of_the_guide_bets_on_a_team_and_buys_a_parlay(site: Bookmaker) -> None:
     page = (ROOT / "docs" / "traders" / "first-bot.md").read_text()
-    program, key = re.findall(r"```python\n(.*?)```", page, re.DOTALL)[1], key_in(site)
+    program, key = re.findall(r"```python\n(.*?)```", page, re.DOTALL)[2], key_in(site)
     variables = {**os.environ, "QUORUMBOOK_URL": site.url, "QUORUMBOOK_KEY": key}
     subprocess.run([PYTHON, "-P", "-c", program], env=variables, check=True)
     with SyncWebClient(site.url, key) as client:
