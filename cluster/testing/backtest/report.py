@@ -29,8 +29,8 @@ _ASSUMPTIONS: Final = (
         "because the bot got a trade is cancelled."
     ),
     (
-        "Each market counts by itself, also in an event with one winner. Halts are the recorded ones, "
-        "and there are no rewards."
+        "Each market counts by itself, also in an event with one winner. Halts are the recorded "
+        "ones, and there are no rewards."
     ),
     (
         "Shares that are still held count at the middle of the others' best prices, or else at the "
