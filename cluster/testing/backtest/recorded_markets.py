@@ -79,7 +79,9 @@ class RecordedMarket:
 class RecordedMarkets:
     """Lists each market when it first has a name, and forgets it when it is paid out."""
 
-    def __init__(self, venue: Venue, session: RecordedSession) -> None:
+    def __init__(self, venue: Venue, session: RecordedSession, *, has_timers: bool) -> None:
+        """Give the markets their closing and starting times only if the engine `has_timers`."""
+        self._has_timers = has_timers
         self.by_recorded_number: Final[dict[int, RecordedMarket]] = {}
         self.by_number: Final[dict[int, RecordedMarket]] = {}
         self.count = 0
@@ -147,7 +149,7 @@ class RecordedMarkets:
         if new.delay_ns != old.delay_ns:
             frames.taker_delay_set(number, new.delay_ns)
             execute()
-        if times := changed(_TIMES):
+        if self._has_timers and (times := changed(_TIMES)):
             now_ns = max(self._session.stamp_ns, self._venue.stamp_ns)
             _, closes_ns, starts_ns = (at_ns if at_ns > now_ns else 0 for at_ns in times)
             frames.market_times(number, 0, closes_ns, starts_ns)  # It opens when it did.

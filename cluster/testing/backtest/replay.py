@@ -35,10 +35,17 @@ class Cancels(StrEnum):
 class Replay:
     """Feeds rows to an engine."""
 
-    def __init__(self, venue: Venue, commit: Commit, stamp_ns: int, cancels: Cancels) -> None:
-        """Begin at a time, without markets."""
+    def __init__(
+        self, venue: Venue, commit: Commit, stamp_ns: int, cancels: Cancels, *, is_alone: bool
+    ) -> None:
+        """Begin at a time, without markets.
+
+        If it `is_alone`, nobody else trades. Then it need not ask the engine what each trade has
+        left, and a log entry can have the rows of a long time.
+        """
+        self._is_alone = is_alone
         self.session: Final = RecordedSession(venue, commit, stamp_ns)
-        self.markets: Final = RecordedMarkets(venue, self.session)
+        self.markets: Final = RecordedMarkets(venue, self.session, has_timers=not is_alone)
         self.depth_changes = self.trades = self.traded_lots = 0
         """What the rows have had so far."""
         self.books_compared = self.books_differing = 0
@@ -63,7 +70,11 @@ class Replay:
             if kind == DEPTH:
                 self.depth_changes += 1
                 if (known := markets.get(number)) is not None:
-                    if traded and self._applied_id != self._last_id:
+                    if traded and self._is_alone:
+                        _take_oldest(
+                            (known.bids if side == "bid" else known.asks).get(price), traded
+                        )
+                    elif traded and self._applied_id != self._last_id:
                         self._flush()  # The engine tells what the trades have left.
                     session.stamp_ns = stamp_ns
                     self._resize(known, side == "bid", price, lots, change + traded)
@@ -108,7 +119,9 @@ class Replay:
         if (level := levels.get(price)) is None:
             level = levels[price] = Level()
         orders, find = level.orders, self._bid_with if is_bid else self._ask_with
-        while orders and (first := orders[0])[0] <= self._applied_id:  # Fills take the oldest.
+        may_differ = not self._is_alone or known.is_uncrossing
+        # Fills take the oldest orders.
+        while may_differ and orders and (first := orders[0])[0] <= self._applied_id:
             order = find(first[0])
             left = 0 if order is None else order.leaves
             if left < first[1]:
@@ -118,7 +131,7 @@ class Replay:
                 break
             orders.popleft()
         wanted = level.lots if known.is_uncrossing else level.lots + added
-        wanted = lots if wanted > lots else max(wanted, 0)
+        wanted = lots if wanted > lots else wanted if wanted > 0 else 0  # noqa: FURB136 - faster
         if wanted > level.lots:
             self._place(known, is_bid, price, wanted - level.lots, known.force)
             orders.append([self._last_id, wanted - level.lots])
@@ -158,3 +171,13 @@ class Replay:
             session.records.append(session.prefix + frames.take())
         if known.is_guarded:
             session.guarded[known.number] = known.market
+
+
+def _take_oldest(level: Level | None, lots: int) -> None:
+    """Note what a trade takes from a level."""
+    while level is not None and level.orders and lots:
+        first = level.orders[0]
+        taken = min(lots, first[1])
+        first[1], level.lots, lots = first[1] - taken, level.lots - taken, lots - taken
+        if not first[1]:
+            level.orders.popleft()

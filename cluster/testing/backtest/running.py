@@ -1,6 +1,7 @@
 """Runs a backtest: the recorded days, and a bot that trades among them in virtual time."""
 
 import asyncio
+import gc
 import traceback
 from collections.abc import Callable, Coroutine, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -25,8 +26,10 @@ from quorumbook.node.engine.venue import Venue
 
 _PREPARING_SECONDS: Final = 10
 """The exchange starts so long before the first row."""
-_STRETCH_NS: Final = 60 * 10**9
+_STRETCH_NS: Final = 600 * 10**9
 """Without a bot, so much is replayed between two reports of progress."""
+_YOUNG_OBJECTS: Final = 200_000
+"""Between two garbage collections. The engine leaves no cycles, so they only scan its books."""
 _FOR_EVER: Final = 1e9
 Progress = Callable[[int, int, int], None]
 """Gets the start, the current time and the latest possible end, in nanoseconds."""
@@ -99,12 +102,17 @@ def replay_alone(backtest: Backtest, progress: Progress = lambda *_: None) -> Ou
     def commit(records: list[bytes], count: int, stamp_ns: int) -> None:
         venue.apply(venue.log_index + 1, build_entry(records, count, stamp_ns, rules_version=rules))
 
-    replay = Replay(venue, commit, rows.start_ns, backtest.cancels)
+    replay = Replay(venue, commit, rows.start_ns, backtest.cancels, is_alone=True)
     next_ns = rows.start_ns
     replay.feed(iter(rows.opening), next_ns)
-    while next_ns:
-        progress(rows.start_ns, next_ns, rows.latest_ns)
-        next_ns = replay.feed(rows.rest, next_ns + _STRETCH_NS)
+    thresholds = gc.get_threshold()
+    gc.set_threshold(_YOUNG_OBJECTS)
+    try:
+        while next_ns:
+            progress(rows.start_ns, next_ns, rows.latest_ns)
+            next_ns = replay.feed(rows.rest, next_ns + _STRETCH_NS)
+    finally:
+        gc.set_threshold(*thresholds)
     replay.compare_books()
     lots = replay.markets.volume
     return Outcome(backtest, rows.start_ns, replay.session.stamp_ns, replay, rows.own_orders, lots)
@@ -177,6 +185,7 @@ class _Run:
                 lambda records, count, _: node.commit(records, count),
                 rows.start_ns,
                 self._backtest.cancels,
+                is_alone=False,
             )
             self.replay.feed(iter(rows.opening), rows.start_ns)
             self.results = Results(user.account, self.replay.markets, rows.start_ns)

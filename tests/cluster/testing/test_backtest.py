@@ -119,6 +119,17 @@ def test_replay_alone_follows_a_halt_an_auction_and_a_result(tmp_path):
     assert assert_as_recorded(paths, since_ns=since_ns)["replayed"]["shares"] == "2"
 
 
+def test_bot_that_does_nothing_leaves_the_books_and_the_volume_as_recorded(tmp_path):
+    (bot := tmp_path / "bot.py").write_text("import asyncio\nasyncio.run(asyncio.sleep(0))\n")
+    paths = write_events(tmp_path / "days", busy_events(1_000, 6))
+
+    replay = run_bot(Backtest(paths=paths), bot, [], io.StringIO()).replay
+    replay.compare_books()
+
+    assert replay.markets.volume == replay.traded_lots > 0
+    assert (replay.books_compared, replay.books_differing) == (10, 0)
+
+
 def test_bot_waits_behind_the_recorded_size_and_before_later_orders(tmp_path):
     day = Day(tmp_path).change(0, "bid", 40, 30).change(1, "bid", 40, 50)
     day.trade(2, "bid", 40, 28).trade(3, "bid", 40, 3).trade(4, "bid", 40, 20)
