@@ -108,10 +108,10 @@ class _WebStream(VirtualStream):
     def write_eof(self) -> None:
         self.close()
 
-    def write(self, data: bytes) -> None:  # type: ignore[override]
+    def write(self, data: bytes | bytearray | memoryview[Any]) -> None:
         if self._is_answered and b"ordered=true" not in self._request:
             self._request, self._is_answered = bytes(data[:200]), False
-        super().write(data)
+        super().write(bytes(data))
 
     def arrive(self, segment: bytes) -> None:
         self._is_answered = True

@@ -199,8 +199,13 @@ class World:
     def run_until_done(self, futures: Sequence[asyncio.Future[Any]], seconds: float) -> None:
         """Let at most so many seconds pass, until one future is done. Raises what `fail` got."""
         scheduler, is_awaited = self.scheduler, True
+
+        def stop(_: object) -> None:
+            if is_awaited:
+                scheduler.stop()
+
         for future in futures:
-            future.add_done_callback(lambda _: is_awaited and scheduler.stop())
+            future.add_done_callback(stop)
         scheduler.stopped = self._failure is not None
         try:
             scheduler.run_until(scheduler.now_ns + round(seconds * 1e9))

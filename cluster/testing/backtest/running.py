@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import Any, Final, TextIO
 
@@ -21,6 +22,7 @@ from quorumbook.cluster.testing.backtest.results import Results
 from quorumbook.cluster.testing.backtest.selection import Row, find_markets, period
 from quorumbook.cluster.testing.exchange import Exchange
 from quorumbook.cluster.testing.servers import launch_genesis
+from quorumbook.cluster.testing.world import StuckError
 from quorumbook.node.consensus.log_entry import build_entry
 from quorumbook.node.engine.venue import Venue
 
@@ -132,6 +134,7 @@ def run_bot(
     with Exchange(start=start, max_seconds=_FOR_EVER, **options) as exchange, exchange.active():
         run = _Run(exchange, backtest, rows, progress)
         variables = exchange.run(run.prepare())
+        exchange.world.test.set_exception_handler(partial(_log_uncaught, output))
         failure = ""
         try:
             run_program(bot, words, variables, run.run_main, output)
@@ -156,6 +159,13 @@ def run_bot(
         return outcome
 
 
+def _log_uncaught(output: TextIO, _: object, context: dict[str, Any]) -> None:
+    """Let the bot go on after an exception in one of its other tasks, as asyncio does."""
+    print(context["message"], file=output)
+    if "exception" in context:
+        traceback.print_exception(context["exception"], file=output)
+
+
 class _Run:
     """Feeds each row at its time, in the servers' loop."""
 
@@ -171,7 +181,7 @@ class _Run:
         self.has_started = False
         self.end_ns = 0
         self.interruption: BaseException | None = None
-        """Ctrl-C or a damaged file. The bot's own handlers must not hide it."""
+        """Ctrl-C, a damaged file or a failure of the exchange. The bot's own handlers must not hide it."""
 
     async def prepare(self) -> dict[str, str]:
         """Build the first books, wait for the start, and return the bot's variables."""
@@ -236,7 +246,9 @@ class _Run:
         task = world.test.create_task(main)
         try:
             world.run_until_done([task, self.is_over], _FOR_EVER)
-        except KeyboardInterrupt as error:
+        except StuckError:
+            raise
+        except (KeyboardInterrupt, Exception) as error:  # noqa: BLE001 - not the bot's
             self.interruption = error
             raise _Over from None
         finally:

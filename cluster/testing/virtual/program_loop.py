@@ -159,7 +159,7 @@ class ProgramLoop(VirtualLoop):
         """Pass an exception that was not caught to the handler."""
         if self._handler is None:
             self.default_exception_handler(context)
-        else:
+        elif self.alive:  # The garbage collector may find a task much later.
             self._handler(self, context)
 
     def adopt_generators(self) -> None:

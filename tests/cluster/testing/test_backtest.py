@@ -228,6 +228,15 @@ def test_failure_of_the_bot_is_in_the_report_as_text(tmp_path):
     assert "<script>" not in page_of(report)
 
 
+def test_exception_in_another_task_is_logged_and_the_bot_goes_on(tmp_path):
+    day = Day(tmp_path).change(0, "ask", 40, 30).change(3, "ask", 41, 30)
+
+    report = day.backtest(f"asyncio.create_task(asyncio.to_thread(int, 'x'))\n{BID}")
+
+    assert fills_of(report) == [("0.4", "10", "taker")]
+    assert "ValueError" in day.output.getvalue()
+
+
 def test_ctrl_c_ends_the_backtest(tmp_path):
     with pytest.raises(KeyboardInterrupt):
         Day(tmp_path).change(5, "bid", 40, 30).backtest("raise KeyboardInterrupt")
