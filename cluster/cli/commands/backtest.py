@@ -19,7 +19,7 @@ from quorumbook.cluster.runtime.output.progress import Progress, bar
 from quorumbook.node.domain.units import MICRO_USDC_PER_USDC
 
 EXAMPLE: Final = Path(config.__file__).parent / "examples" / "recording"
-_PACKAGES: Final = ("uvicorn", "picows", "httpx2", "websockets", "time_machine", "pyarrow")
+_PACKAGES: Final = ("uvicorn", "eth_abi", "httpx2", "websockets", "time_machine", "pyarrow")
 _MINUTE_NS: Final = 60 * 10**9
 _FILE: Final = click.Path(exists=True, dir_okay=False, path_type=Path)
 

@@ -181,7 +181,7 @@ class _Run:
         self.has_started = False
         self.end_ns = 0
         self.interruption: BaseException | None = None
-        """Ctrl-C, a damaged file or a failure of the exchange. The bot's own handlers must not hide it."""
+        """Ctrl-C, a damaged file or the exchange's failure, which the bot must not hide."""
 
     async def prepare(self) -> dict[str, str]:
         """Build the first books, wait for the start, and return the bot's variables."""
