@@ -161,7 +161,7 @@ def run_bot(
 
 def _log_uncaught(output: TextIO, _: object, context: dict[str, Any]) -> None:
     """Let the bot go on after an exception in one of its other tasks, as asyncio does."""
-    print(context["message"], file=output)
+    output.write(f"{context['message']}\n")
     if "exception" in context:
         traceback.print_exception(context["exception"], file=output)
 
