@@ -280,7 +280,7 @@ def _refuse_thread(*_: object, **__: object) -> None:
     raise RuntimeError("a blocking client waits in real time: on a test exchange, use WebClient")
 
 
-def _seconds(name: str, value: float) -> float:
+def _seconds(name: str, value: object) -> float:
     if not (isinstance(value, int | float) and isfinite(value) and value >= 0):
         raise ArgumentError(name, value, "a number of seconds, at least 0")
     return value

@@ -124,7 +124,7 @@ class World:
             ending.enter_context(chance.replaced(self.random))
             # A bot reads the standard library's clocks, for example for an order's expiry.
             traveller = ending.enter_context(time_machine.travel(0, tick=False))
-            traveller.time_ns = self.time_ns  # type: ignore[method-assign]
+            traveller.time_ns = self.time_ns
             for name in ("monotonic", "monotonic_ns"):
                 ending.enter_context(patch.object(time, name, getattr(self, name)))
             processors = structlog.get_config()["processors"]
@@ -183,7 +183,7 @@ class World:
                 "`run` from code that is not async"
             )
         with self.replacing():
-            task = loop.create_task(work)
+            task: asyncio.Task[Result] = loop.create_task(work)
             try:
                 self.run_until_done([task], seconds)
                 if not task.done():

@@ -73,7 +73,7 @@ class DayKeeper:
             return
         try:
             with closing(await asyncio.to_thread(open_database, self._address)) as database:
-                while self._progress.is_recording and await self._make_next(database):
+                while await self._make_next(database) and self._progress.is_recording:
                     self._failures_in_a_row = 0
         except Exception as error:  # noqa: BLE001 - the recording goes on, whatever it is
             self.failures += 1

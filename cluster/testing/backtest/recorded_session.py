@@ -57,7 +57,7 @@ class RecordedSession:
         self._lifted = vec[i64](limits)
         key = venue.genesis.operator_public_key
         commit([encode_session_open(key, _WINDOW, bytes(32), bytes(64))], 1, stamp_ns)
-        self.prefix: Final = venue.state.session_count.to_bytes(8, "little")
+        self.prefix: Final = int(venue.state.session_count).to_bytes(8, "little")
         self.buyer_of_yes: Final = self._open_account(1)
         self.buyer_of_no: Final = self._open_account(2)
 
