@@ -174,25 +174,31 @@ class MarketData:
     ) -> list[Path]:
         """Save those days' Parquet files in a folder, and return them in the order of the log.
 
-        It fetches only what the folder lacks, and deletes files that a restore has replaced. Also
-        raises OSError.
+        It fetches only what the folder lacks, and deletes those days' files that a restore has
+        replaced. Also raises OSError, and DayFilesError if the exchange lacks a finished day of the
+        period, or the folder has another exchange's days.
         """
-        return await download_days(self._api, await self.days(since, until), Path(folder))
+        ends = period(day_start(since), day_start(until)).values()
+        since_ms, until_ms = (None if end is None else int(end) for end in ends)
+        days = await self.days(since, until)
+        return await download_days(self._api, days, Path(folder), since_ms, until_ms)
 
     async def market_data(
         self,
         since: Moment | date,
         until: Moment | date | None = None,
         *,
-        markets: Iterable[MarketName] | None = None,
+        markets: MarketName | Iterable[MarketName] | None = None,
         folder: str | PathLike[str] | None = None,
     ) -> Any:  # noqa: ANN401 - pyarrow is optional
         """Return those days' trades and depth changes as one `pyarrow.Table`.
 
         It has whole days, because each begins with the books. A `folder` keeps the files for the
-        next call. Also raises OSError, and DayFilesError without the extra `parquet`.
+        next call. It raises the same as `download_days`, and needs the extra `parquet`.
         """
         require_pyarrow()
+        if isinstance(markets, MarketName):
+            markets = [markets]
         numbers = None if markets is None else [await self._number(one) for one in markets]
         with TemporaryDirectory() if folder is None else nullcontext(folder) as place:
             paths = await self.download_days(place, since, until)

@@ -246,7 +246,9 @@ RECORDER: Final = ProgramKind(
     port=4,
     unit_port="9100",
     job="quorumbook-history",
-    unit=_DATABASE,
+    unit=f"""{_DATABASE}
+# The recorder goes on if the kernel kills the child process that makes a day's files.
+OOMPolicy=continue""",
 )
 PUBLISHER: Final = ProgramKind(
     name="publisher",

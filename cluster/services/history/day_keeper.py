@@ -24,7 +24,7 @@ from quorumbook.cluster.services.history.progress import Progress
 MAKER: Final = "quorumbook.cluster.services.history.day_maker"
 LOOK_SECONDS: Final = 15.0
 FAILURES_TOLERATED: Final = 2
-"""In a row. One more makes the process unhealthy."""
+"""In a row. One more raises the alert."""
 _RETRY_SECONDS_MAX: Final = 600.0
 _TIDY_PAUSE_SECONDS: Final = 0.1
 """Between two steps, so that SQLite's recorder gets its turn."""
@@ -41,7 +41,6 @@ class DayKeeper:
         self.made = 0
         self.failures = 0
         self._failures_in_a_row = 0
-        self._reason = ""
         self._due_at: float | None = None
         """Since when the next day could be made, in seconds since 1970."""
         self._made_at = time.time()
@@ -54,10 +53,10 @@ class DayKeeper:
             return 0.0
         return max(0.0, time.time() - max(self._due_at, self._made_at))
 
-    def trouble(self) -> str:
-        """Return why days get no files; "" if they do, or if that is another recorder's job."""
-        is_failing = self._failures_in_a_row > FAILURES_TOLERATED and self._progress.is_recording
-        return f"the days' files are not made: {self._reason}" if is_failing else ""
+    @property
+    def is_failing(self) -> bool:
+        """Whether days get no files, although that is this recorder's job."""
+        return self._failures_in_a_row > FAILURES_TOLERATED and self._progress.is_recording
 
     async def run(self) -> None:
         """Work until cancelled."""
@@ -78,8 +77,7 @@ class DayKeeper:
         except Exception as error:  # noqa: BLE001 - the recording goes on, whatever it is
             self.failures += 1
             self._failures_in_a_row += 1
-            self._reason = str(error) or type(error).__name__
-            _log.warning("history_day_failed", reason=self._reason)
+            _log.warning("history_day_failed", reason=str(error) or type(error).__name__)
         else:
             self._failures_in_a_row = 0
 

@@ -16,6 +16,7 @@ from contextlib import closing, contextmanager, suppress
 from functools import lru_cache
 from hashlib import sha256
 from itertools import batched, chain
+from pathlib import Path
 from typing import Final
 
 import msgspec
@@ -197,6 +198,8 @@ def main() -> None:
     threading.Thread(target=_end_with_parent, daemon=True).start()
     with suppress(OSError):  # systemd's filter of system calls forbids it.
         os.nice(_NICENESS)
+    with suppress(OSError):  # If memory runs out, the kernel should kill this and not the recorder.
+        Path("/proc/self/oom_score_adj").write_text("1000")
     try:
         with closing(open_database(address, create=False)) as database:
             make_next_day(database)

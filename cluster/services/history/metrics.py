@@ -29,9 +29,12 @@ class RecorderMetrics(Collector):
         self._process = ProcessCollector(registry=None)
 
     def trouble(self) -> str:
-        """Return why the process is not healthy; "" if it is."""
+        """Return why the process is not healthy; "" if it is.
+
+        Missing days' files do not count, because they must not hold up an upgrade.
+        """
         lag_seconds = self._progress.lag_seconds if self._progress.is_recording else 0
-        return self._progress.trouble or _lateness(lag_seconds) or self._days.trouble()
+        return self._progress.trouble or _lateness(lag_seconds)
 
     def collect(self) -> Iterator[Metric]:
         """Yield every figure; the pages of metrics are made from their help texts."""
@@ -44,11 +47,7 @@ class RecorderMetrics(Collector):
             ("lag_seconds", "How long the database has been behind", now.lag_seconds),
             ("delay_seconds", "How late the newest event was recorded", now.delay_seconds),
             ("gap", "1 if the nodes have deleted events that the database lacks", now.has_gap),
-            (
-                "day_failing",
-                "1 if making a day's files fails repeatedly",
-                bool(self._days.trouble()),
-            ),
+            ("day_failing", "1 if making a day's files fails repeatedly", self._days.is_failing),
             (
                 "day_lag_seconds",
                 "How long a day has been over, without any day getting its files",

@@ -7,6 +7,7 @@ from datetime import date
 from functools import partial
 
 import pytest
+from structlog.testing import capture_logs
 
 from quorumbook.client.history import days
 from quorumbook.client.history.database import open_database
@@ -150,11 +151,11 @@ def test_only_the_recording_process_makes_days(database, address):
     assert stored_files(database) == {}
     asyncio.run(keeper.look())
 
-    assert (keeper.made, keeper.failures, keeper.trouble()) == (1, 0, "")
+    assert (keeper.made, keeper.failures, keeper.is_failing) == (1, 0, False)
     assert [name.day for name in stored_files(database)] == [date(2026, 1, 29)]
 
 
-def test_repeated_failures_show_in_health_and_metrics(database, address, monkeypatch):
+def test_failures_show_in_metrics_and_leave_the_recorder_ready(database, address, monkeypatch):
     traded(1).record(database)
     progress = recording()
     keeper = DayKeeper(address, progress)
@@ -162,14 +163,15 @@ def test_repeated_failures_show_in_health_and_metrics(database, address, monkeyp
     monkeypatch.setattr(day_keeper, "MAKER", "a_missing_module")
 
     for _ in range(day_keeper.FAILURES_TOLERATED + 1):
-        assert metrics.trouble() == ""
-        asyncio.run(keeper.look())
+        assert figures(metrics)["quorumbook_history_day_failing"] == 0
+        with capture_logs() as lines:
+            asyncio.run(keeper.look())
+        assert "No module named a_missing_module" in lines[-1]["reason"]
 
-    assert "the days' files are not made" in metrics.trouble()
-    assert "No module named a_missing_module" in metrics.trouble()
+    assert metrics.trouble() == ""
     assert figures(metrics)["quorumbook_history_day_failures_total"] == 3
     assert figures(metrics)["quorumbook_history_day_failing"] == 1
     assert figures(metrics)["quorumbook_history_day_lag_seconds"] > 0
     make_all_days(database)
     asyncio.run(keeper.look())
-    assert metrics.trouble() == ""
+    assert figures(metrics)["quorumbook_history_day_failing"] == 0

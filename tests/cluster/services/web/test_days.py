@@ -1,5 +1,6 @@
 """The web API serves finished days' files, and the client fetches a period of them."""
 
+import asyncio
 from contextlib import closing
 from datetime import UTC, date, datetime, timedelta
 
@@ -8,6 +9,7 @@ import pytest
 
 from quorumbook.client.history import days as tables
 from quorumbook.client.history.database import open_database
+from quorumbook.client.history.day_files import DayFilesError
 from quorumbook.client.web import day_downloads
 from quorumbook.client.web.requests import ApiError, connect, signed_headers
 from quorumbook.client.web.web_client import WebClient
@@ -68,6 +70,11 @@ def site(monkeypatch):
         yield prepared
 
 
+def saved_in(folder):
+    files = (file for file in folder.iterdir() if file.name != day_downloads.ORIGIN_FILE)
+    return {file.name: file.read_bytes() for file in files}
+
+
 def test_one_call_fetches_a_period_into_a_table(site, tmp_path):
     async def check(client):
         assert [one.day for one in await client.days()] == ["2030-01-01", "2030-01-02"]
@@ -87,10 +94,46 @@ def test_one_call_fetches_a_period_into_a_table(site, tmp_path):
         ]
         whole = await client.market_data(FIRST, folder=tmp_path)
         assert set(whole["market"].to_pylist()) == {site.market, site.other}
-        assert (await client.market_data(THIRD)).num_rows == 0
+        assert (await client.market_data(THIRD)).num_rows == 0  # That day is not finished.
+        assert await client.market_data(SECOND, date(2030, 2, 1), markets="Rain") == table
 
     site.exchange.run(check(site.client))
-    assert {file.name: file.read_bytes() for file in tmp_path.iterdir()} == site.files
+    assert saved_in(tmp_path) == site.files
+
+
+def test_a_period_whose_finished_days_are_not_all_there_is_refused(site):
+    async def check(client):
+        with pytest.raises(DayFilesError, match=r"no files of 2029-12-31, .* 2030-01-01 to 2030"):
+            await client.market_data(date(2029, 12, 31))
+        await site.exchange.skip(86_400)
+        for since in (FIRST, THIRD):
+            with pytest.raises(DayFilesError, match="no files of 2030-01-03"):
+                await client.market_data(since, date(2030, 2, 1))
+        assert await client.market_data(FIRST) == await client.market_data(FIRST, THIRD)
+
+    site.exchange.run(check(site.client))
+
+
+def test_no_file_is_deleted_for_a_broken_index_or_another_exchange(site, tmp_path):
+    paths = site.exchange.run(site.client.download_days(tmp_path))
+    (tmp_path / day_downloads.ORIGIN_FILE).write_text("https://other.example")
+    with pytest.raises(DayFilesError, match=r"has the days of https://other\.example"):
+        site.exchange.run(site.client.download_days(tmp_path))
+    (tmp_path / day_downloads.ORIGIN_FILE).unlink()
+    site.change_database("UPDATE history_days SET parts = 2")
+    with pytest.raises(ApiError, match="not the files of one day"):
+        site.exchange.run(site.client.download_days(tmp_path))
+
+    assert {path.name: path.read_bytes() for path in paths} == site.files
+
+
+def test_several_downloads_can_share_a_folder(site, tmp_path):
+    async def together(client):
+        await asyncio.gather(*(client.download_days(tmp_path) for _ in range(3)))
+
+    site.exchange.run(together(site.client))
+
+    assert saved_in(tmp_path) == site.files
 
 
 def test_a_download_goes_on_and_replaces_what_is_outdated_or_damaged(site, tmp_path):
@@ -103,7 +146,7 @@ def test_a_download_goes_on_and_replaces_what_is_outdated_or_damaged(site, tmp_p
     paths = site.exchange.run(site.client.download_days(tmp_path))
 
     assert {path.name: path.read_bytes() for path in paths} == site.files
-    assert {path.name for path in tmp_path.iterdir()} == {*site.files, "2030-01-01-notes.parquet"}
+    assert saved_in(tmp_path).keys() == {*site.files, "2030-01-01-notes.parquet"}
     paths[0].unlink()
     (tmp_path / f".{first}.part").write_bytes(b"wrong")
     with pytest.raises(ApiError, match="has come damaged"):
