@@ -1,7 +1,11 @@
-"""The client of a Quorumbook cluster: `Client` for asyncio, `SyncClient` for everyone else."""
+"""The client of a Quorumbook cluster: `Client` for asyncio, `SyncClient` for everyone else.
 
-from quorumbook.client.client import Client
-from quorumbook.client.commands.batch import NewOrder, QuoteLeg
+The large parts are imported when they are first used, because many commands need none of them.
+"""
+
+from importlib import import_module
+from typing import TYPE_CHECKING, Final
+
 from quorumbook.client.errors import (
     ArgumentError,
     ClientError,
@@ -20,11 +24,35 @@ from quorumbook.client.errors import (
     WrongContextError,
 )
 from quorumbook.client.gap import StreamGap
-from quorumbook.client.keys import load_key
-from quorumbook.client.replies import Reply
-from quorumbook.client.sync import SyncClient
 from quorumbook.client.timing import ClientTiming
-from quorumbook.client.tracing import trace_context
+
+_LARGE_PARTS: Final = {
+    "Client": "client",
+    "NewOrder": "commands.batch",
+    "QuoteLeg": "commands.batch",
+    "Reply": "replies",
+    "SyncClient": "sync",
+    "load_key": "keys",
+    "trace_context": "tracing",
+}
+if TYPE_CHECKING:
+    from quorumbook.client.client import Client
+    from quorumbook.client.commands.batch import NewOrder, QuoteLeg
+    from quorumbook.client.keys import load_key
+    from quorumbook.client.replies import Reply
+    from quorumbook.client.sync import SyncClient
+    from quorumbook.client.tracing import trace_context
+else:
+
+    def __getattr__(name: str) -> object:
+        if name not in _LARGE_PARTS:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        globals()[name] = getattr(import_module(f"{__name__}.{_LARGE_PARTS[name]}"), name)
+        return globals()[name]
+
+    def __dir__() -> list[str]:
+        return sorted({*globals(), *__all__})
+
 
 __all__ = [
     "ArgumentError",

@@ -273,7 +273,7 @@ def __getattr__(name: str) -> object:
     places = (_OF_THE_WEB[name],) if name in _OF_THE_WEB else _MODULES
     try:
         found: object = next(
-            vars(module)[name] for module in map(import_module, places) if name in vars(module)
+            getattr(module, name) for module in map(import_module, places) if hasattr(module, name)
         )
     except ModuleNotFoundError as error:
         if (error.name or "").partition(".")[0] in {"httpx2", "websockets"}:

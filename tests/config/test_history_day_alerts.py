@@ -26,7 +26,7 @@ def test_recorder_that_makes_no_days_raises_an_alert_and_stays_ready(tmp_path):
         jobs = {"quorumbook-history": [f"127.0.0.1:{RECORDER.port_of(qb.deployment.base_port)}"]}
         metrics = f"http://{jobs['quorumbook-history'][0]}/metrics"
         wait_until(
-            lambda: b"day_failing 1" in httpx2.get(metrics, trust_env=False).content, 300, every=1
+            lambda: b"day_failing 1.0" in httpx2.get(metrics, trust_env=False).content, 300, every=1
         )
         with alert_stack(tmp_path, qb.deployment, jobs) as stack:
             CausedAlerts(stack).await_firing({"QuorumbookHistoryDaysMissing"})

@@ -29,7 +29,6 @@ from quorumbook.cluster.cli.commands.settlement.vault_options import Access, key
 from quorumbook.cluster.cli.commands.venue_access import read, trade
 from quorumbook.cluster.runtime.local.deployment import ensure_key, open_deployment
 from quorumbook.cluster.runtime.local.own_key import require_operator
-from quorumbook.cluster.runtime.local.status import find_other_processes
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
 from quorumbook.cluster.runtime.venue.clients import OPERATOR
@@ -301,6 +300,8 @@ def list_accounts(least: int, *, with_orders: bool, page: Page, data: Path) -> R
 
 
 def _public_key(data: Path, name: str) -> bytes:
+    from quorumbook.cluster.runtime.local.status import find_other_processes
+
     if name == OPERATOR:
         raise DeploymentError("the operator's key has no account; choose another name")
     if is_number(name) or not is_key_name(name):

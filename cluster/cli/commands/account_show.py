@@ -25,7 +25,8 @@ from quorumbook.node.domain.terms import AccountMode
 
 if TYPE_CHECKING:
     from quorumbook.cluster.services.web.exchange.venue.chain import Chain
-    from quorumbook.cluster.services.web.users.support.funds import Funds, Transfer
+    from quorumbook.cluster.services.web.users.support.funds import Funds
+    from quorumbook.cluster.services.web.users.support.transfers import Transfer
 
 COLUMNS: Final = ("account", "mode", "free, USDC", "locked, USDC", "orders")
 _Text = list[str | Table]
@@ -75,14 +76,15 @@ def _check_rpc(rpc: str | None) -> None:
 
 def chain_of(data: Path, rpc: str | None) -> Chain | None:
     """Return the chain that --rpc names, or that the folder has on record."""
+    _check_rpc(rpc)
+    bound = bound_vault(data)
+    if not (url := rpc or (bound.url if bound else "")):
+        return None
     from quorumbook.cluster.services.web.exchange.venue.chain import Chain
     from quorumbook.cluster.services.web.settings.web_settings import ChainSettings
 
-    _check_rpc(rpc)
-    bound = bound_vault(data)
-    url = rpc or (bound.url if bound else "")
     # As on a development chain, errors name their cause: the operator reads them.
-    return Chain(ChainSettings(url, is_development=True), is_logged=False) if url else None
+    return Chain(ChainSettings(url, is_development=True), is_logged=False)
 
 
 def _funds(data: Path, rpc: str | None, account: int, address: bytes) -> Funds:

@@ -61,6 +61,7 @@ class LazyGroup(SectionedGroup):
     ) -> None:
         """Take each command's summary, by heading. It is `command` in its module of `package`.
 
+        A command with a folder has it in the module `group` there.
         With `first`, the help lists only those commands, and `--help-all` lists all.
         """
         sections = {heading: list(section) for heading, section in summaries.items()}
@@ -107,9 +108,11 @@ class LazyGroup(SectionedGroup):
         del ctx
         if cmd_name not in self._summaries:
             return None
-        command = import_module(f"{self._package}.{cmd_name.replace('-', '_')}").command
-        assert isinstance(command, click.Command)
-        return command
+        module = import_module(f"{self._package}.{cmd_name.replace('-', '_')}")
+        if hasattr(module, "__path__"):
+            module = import_module(f"{module.__name__}.group")
+        assert isinstance(module.command, click.Command)
+        return module.command
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]

@@ -7,12 +7,11 @@ DATA/keys/      history.key, with which the recorder reads
 import os
 from contextlib import closing
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from quorumbook.client import (
     ClientError,
 )
-from quorumbook.client.history import History
 from quorumbook.client.history.database import (
     DatabaseError,
     DatabaseUnavailableError,
@@ -21,7 +20,6 @@ from quorumbook.client.history.database import (
     open_database,
 )
 from quorumbook.client.history.location import ADDRESS_FILE, FOLDER, VARIABLE, history_address
-from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
 from quorumbook.client.history.source import HistoryMismatchError
 from quorumbook.client.timing import ClientTiming
 from quorumbook.cluster.operations.deploy.programs import RECORDER
@@ -38,8 +36,10 @@ from quorumbook.cluster.runtime.local.side_processes import running
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
-from quorumbook.cluster.runtime.venue.roles import grant_role
 from quorumbook.node.domain.terms import Role
+
+if TYPE_CHECKING:
+    from quorumbook.client.history import History
 
 KEY: Final = "history"
 _AT_ONCE: Final = WaitLimits(connect=2.0, lock=2.0, statement=2.0)
@@ -58,6 +58,8 @@ def history_process(root: Path) -> int | None:
 
 def history_trouble(root: Path) -> str:
     """Return why a cluster's history is not current; "" if it is."""
+    from quorumbook.client.history import History
+
     try:
         database = open_database(history_address(root), create=False, limits=_AT_ONCE)
         with closing(database):
@@ -75,6 +77,7 @@ def require_database(deployment: Deployment, address: str = "") -> None:
 
     A server that does not answer is no obstacle: the recorder waits for it.
     """
+    from quorumbook.client.history.log_marks import check_cluster, read_mark
     from quorumbook.cluster.services.history.binding import prepare
 
     try:
@@ -98,6 +101,8 @@ def start_history(deployment: Deployment, address: str = "") -> None:
 
     A leader must take commands: the recorder's key gets the role of a reader.
     """
+    from quorumbook.cluster.runtime.venue.roles import grant_role
+
     root = deployment.root
     key = ensure_key(deployment.key_file(KEY))
     grant_role(root, Role.READER, bytes(key.verify_key))
@@ -124,6 +129,8 @@ def open_history(root: Path) -> History:
 
     While no recorder compares it with the log, this does, if the nodes run.
     """
+    from quorumbook.client.history import History
+
     history = History.local(root)
     try:
         if not os.environ.get(VARIABLE) and has_history(root) and not history_process(root):
@@ -135,6 +142,7 @@ def open_history(root: Path) -> History:
 
 
 def _compare_with_log(root: Path) -> None:
+    from quorumbook.client.history.log_marks import check_cluster, check_mark, read_mark
     from quorumbook.cluster.runtime.service.source import find_source
 
     with closing(open_database(history_address(root), create=False)) as database:

@@ -12,7 +12,6 @@ from quorumbook.cluster.operations.public_file.exchange_file import ExchangeFile
 from quorumbook.cluster.operations.public_file.web_tables import NAMED_FILES, READERS, TEXT_FILES
 from quorumbook.cluster.runtime.local.settings_files import dotted
 from quorumbook.cluster.services.web.settings.site.settings import site_of
-from quorumbook.cluster.services.web.users.admission.block_list import parse_entries
 from quorumbook.config import ConfigError
 from quorumbook.config.text_files import TextFileError, decode
 
@@ -61,6 +60,8 @@ def mistakes_in_files(file: ExchangeFile, files: Mapping[str, bytes]) -> Iterato
 
 
 def _of_text(name: str, path: str, content: bytes) -> str:
+    from quorumbook.cluster.services.web.users.admission.block_list import parse_entries
+
     try:
         text = decode(content, path)
     except TextFileError as error:

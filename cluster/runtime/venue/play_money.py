@@ -6,12 +6,13 @@ one micro-unit, because the engine refuses a vault for ever after any deposit.
 
 import re
 import unicodedata
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-from quorumbook.client import Client
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.deposits import credit, open_account
 from quorumbook.node.domain.identifiers import ADDRESS_SIZE
+
+if TYPE_CHECKING:
+    from quorumbook.client import Client
 
 MARK_ACCOUNT: Final = 1
 DEFAULT_CURRENCY: Final = "points"
@@ -68,6 +69,8 @@ async def mark(client: Client, currency: str) -> bool:
     Without a name, an exchange keeps its currency or gets the default. Returns whether its play
     money is new. Raises DeploymentError.
     """
+    from quorumbook.cluster.runtime.venue.deposits import credit, open_account
+
     if not (await client.queries.treasury()).accounts:  # A vault would have opened one.
         await open_account(client, mark_address(currency or DEFAULT_CURRENCY))
     found = await play_currency(client)

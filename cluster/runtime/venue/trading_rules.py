@@ -4,16 +4,18 @@ Nodes, settlers and restores work under all rules. Everything else knows only th
 and of the one before it, so a service asks once, at its start, and then never compares versions.
 """
 
-import asyncio
 import time
 from collections.abc import Iterable
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-from quorumbook.client import Client, ClientError, CommandRefusedError
-from quorumbook.client.queries import Queries
-from quorumbook.cluster.runtime.local.status import NodeStatus
+from quorumbook.client.errors import ClientError, CommandRefusedError
 from quorumbook.node.domain.entries import NEWEST_RULES, RULES_VERSION
 from quorumbook.node.protocol.refusals import Refusal
+
+if TYPE_CHECKING:
+    from quorumbook.client import Client
+    from quorumbook.client.queries import Queries
+    from quorumbook.cluster.runtime.local.status import NodeStatus
 
 OLDEST_RULES: Final = 9
 """The oldest rules under which services run."""
@@ -61,6 +63,8 @@ async def switch_rules(client: Client, version: int) -> int:
 
     A node that has just started answers us before it has told the leader which rules it supports.
     """
+    import asyncio
+
     deadline = time.monotonic() + _CONNECT_SECONDS
     while True:
         try:

@@ -1,20 +1,20 @@
 """The vault that a cluster on this machine has on record: deposit there, and wait for it."""
 
-import asyncio
 import time
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, suppress
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from quorumbook.client import Client
 from quorumbook.cluster.runtime.local.folder_lock import locked
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.clients import read
 from quorumbook.config import ConfigError, load_settler
 from quorumbook.config.chain_providers import independent, must_agree, provider_urls
+
+if TYPE_CHECKING:
+    from quorumbook.client import Client
 
 DEVELOPMENT: Final = "dev"
 REACHED_SECONDS_MAX: Final = 180.0
@@ -130,6 +130,9 @@ def await_settled(root: Path) -> None:
 
 def await_vault(root: Path, reached: Callable[[Client], Awaitable[bool]]) -> None:
     """Wait until settlers and chain have reached a state."""
+    import asyncio
+
+    from quorumbook.cluster.runtime.venue.clients import read
 
     async def work(client: Client) -> None:
         deadline = time.monotonic() + REACHED_SECONDS_MAX

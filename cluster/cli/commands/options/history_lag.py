@@ -9,7 +9,6 @@ import click
 
 from quorumbook.client.history.location import VARIABLE
 from quorumbook.cluster.runtime.local.deployment import open_deployment
-from quorumbook.cluster.runtime.local.status import poll_status
 from quorumbook.cluster.runtime.output.console import print_lines
 from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.runtime.output.times import at_text
@@ -57,6 +56,8 @@ def require_current(history: History, data: Path) -> None:
 
 def _applied_index(data: Path, cluster_id: bytes) -> int:
     """Return how far the history's cluster is; 0 if it cannot be asked from here."""
+    from quorumbook.cluster.runtime.local.status import poll_status
+
     with suppress(DeploymentError, OSError):
         cluster = open_deployment(data)
         if cluster_id.hex() == cluster.cluster_id or not os.environ.get(VARIABLE):

@@ -8,8 +8,6 @@ from collections import Counter
 from collections.abc import Awaitable, Callable
 from typing import Final
 
-import structlog
-
 from quorumbook.client import Client, ClientError
 from quorumbook.client.pipelining import each, together
 from quorumbook.client.queries import Queries
@@ -22,7 +20,6 @@ LOOK_SECONDS: Final = 2.0
 _CHECK_LOOKS: Final = 30
 """Trades use cash too, so it is checked at each such look, even if no funding has changed."""
 _OVER: Final = (MarketState.CLOSED, MarketState.RESOLVED, MarketState.VOIDED)
-_log = structlog.get_logger()
 
 
 async def missing_cash(queries: Queries, more: int = 0) -> int:
@@ -54,6 +51,8 @@ async def missing_cash(queries: Queries, more: int = 0) -> int:
 
 async def keep_funded(client: Client, give: Callable[[bytes, int], Awaitable[object]]) -> None:
     """Let `give` credit what the maker's wallet lacks, until cancelled. Never for real money."""
+    import structlog
+
     queries, seen, looks = client.queries, None, 0
     while True:
         try:
@@ -64,5 +63,5 @@ async def keep_funded(client: Client, give: Callable[[bytes, int], Awaitable[obj
                     await give(maker.address, missing)
                 seen = maker
         except (ClientError, DeploymentError) as error:
-            _log.warning("maker_not_topped_up", reason=str(error))
+            structlog.get_logger().warning("maker_not_topped_up", reason=str(error))
         await asyncio.sleep(LOOK_SECONDS)

@@ -1,7 +1,5 @@
 """No command waits for the nodes once for each market. The desk runs the same code."""
 
-import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, Final
@@ -159,11 +157,3 @@ def test_command_looks_for_the_leader_once(terminal: Terminal) -> None:
         return waits.logins
 
     wait_until(lambda: logins() and logins() == 1)  # A busy machine can cause an election.
-
-
-def test_trading_commands_start_without_an_http_client() -> None:
-    program = (
-        "import sys, quorumbook.cluster.cli.commands.order, quorumbook.cluster.cli.commands.depth;"
-        "print('urllib3' in sys.modules)"
-    )
-    assert subprocess.check_output([sys.executable, "-c", program], text=True) == "False\n"

@@ -9,6 +9,7 @@ from quorumbook.cluster.runtime.chain.steps import Steps, result_of
 from quorumbook.cluster.runtime.chain.vault_chain import DEPOSITED
 from quorumbook.cluster.runtime.chain.vault_interface import Interface, vault_interface
 from quorumbook.cluster.runtime.output.console import usdc as usdc_text
+from quorumbook.cluster.services.web.users.support.transfers import deposit_stage
 
 EFFECTS_MAX: Final = 20
 """An exchange or a bridge may pay hundreds of wallets in one transaction."""
@@ -44,11 +45,6 @@ def explain_transaction(name: str, vault: VaultRecord, usdc: str) -> Steps[list[
     if (more := len(effects) - EFFECTS_MAX) > 0:
         effects[EFFECTS_MAX:] = [Effect(sender, f"{more:,} more payments are not shown")]
     return effects or [Effect(sender, "the transaction has moved no USDC")]
-
-
-def deposit_stage(entry: int, vault: VaultRecord) -> str:
-    """Return the stage of the deposit with this number in the vault's inbox."""
-    return "waits for finality" if entry > vault.inbox_cursor else "credited"
 
 
 def _is_deposit(log: _Log) -> bool:
