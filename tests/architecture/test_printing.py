@@ -1,6 +1,7 @@
 """Command line output may contain users' text, so all of it goes through escaping."""
 
 import ast
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -18,9 +19,15 @@ PRINTERS = {
 WRITING = {"echo", "secho", "print", "echo_via_pager"}
 
 
+def nodes_if(path: Path, pattern: str) -> Iterator[ast.AST]:
+    """Yield a file's syntax only if its text has the pattern, because parsing all is slow."""
+    if re.search(pattern, text := path.read_text()):
+        yield from ast.walk(ast.parse(text))
+
+
 def writes(path: Path) -> Iterator[str]:
     """Yield each call of the file at `path` that prints without `output/console.py`."""
-    for node in ast.walk(ast.parse(path.read_text())):
+    for node in nodes_if(path, r"\b(print|s?echo|echo_via_pager|stdout|stderr)\b"):
         if isinstance(node, ast.Call):
             called = node.func
             name = called.attr if isinstance(called, ast.Attribute) else getattr(called, "id", "")
@@ -40,7 +47,7 @@ def test_markup_features_of_rich_are_not_imported() -> None:
     imported = {
         name
         for path in CLUSTER.rglob("*.py")
-        for node in ast.walk(ast.parse(path.read_text()))
+        for node in nodes_if(path, r"\brich\b")
         if isinstance(node, ast.ImportFrom | ast.Import)
         for name in [getattr(node, "module", None) or node.names[0].name]
         if name.split(".")[0] == "rich"

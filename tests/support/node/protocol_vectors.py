@@ -100,6 +100,7 @@ RECORDS = {
     Subject.NOTES: "NOTE",
 }
 """What each subject's answer is made of."""
+_OF_MARKETS = frozenset({"TICKER", "BOOK_ORDERS", "BOOKED record"})
 
 GROUP_HEADER = 24
 SESSION_SIZE = 8
@@ -218,12 +219,13 @@ def records(transcript: Transcript, full: set[str]) -> Iterator[tuple[str, bytes
     votes = reads.find(Subject.VOTES, 1, 0, 0, 10_000)
     if votes is not None and votes.record_count:
         yield "LONG_VOTE record", votes.records[: votes.record_size]
-    for market in reads.current_markets:
+    for market in reads.current_markets if not full >= _OF_MARKETS else ():
         yield "TICKER", reads.ticker(market)
         orders = reads.queue(market)
         yield "BOOK_ORDERS", book_frames(market, reads.log_index, 1, 2, orders)
         yield "BOOKED record", orders[:BOOKED_SIZE]
-    yield "PREVIEWED record", reads.preview(order(), 1)
+    if "PREVIEWED record" not in full:
+        yield "PREVIEWED record", reads.preview(order(), 1)
     batch = reads.find(Subject.BATCH, 0, 1, 0, 10_000)
     if batch is not None and int.from_bytes(batch.records[BATCH_SIGNATURES:BATCH_SIZE], "little"):
         yield "SIGNATURE record", batch.records[BATCH_SIZE : BATCH_SIZE + SIGNATURE_SIZE]
