@@ -61,6 +61,8 @@ from quorumbook.node.domain.records import (
     VENUE,
     WAITING_ORDER,
     WAITING_SIZE,
+    WIDE_ORDER_SHIFT,
+    WIDE_PAGE,
     WITHDRAWAL,
     WITHDRAWAL_FEE,
     WITHDRAWAL_FEE_SIZE,
@@ -228,7 +230,8 @@ def _records[Record: tuple[object, ...]](
         for fields in layout.iter_unpack(content):
             record = make(*fields)
             number = number_of(record)
-            if number <= last or number >> PAGE_SHIFT != page:
+            wide = kind == ORDER and page == WIDE_PAGE | number >> WIDE_ORDER_SHIFT
+            if number <= last or (number >> PAGE_SHIFT != page and not wide):
                 raise CanonicalStateError(
                     f"page {page} of kind {kind} holds number {number} behind {last}"
                 )

@@ -4,7 +4,7 @@
 
 Little-endian, fixed size per kind. A *page* is up to 64 consecutive records of one kind (record
 numbers `64 n` to `64 n + 63`), concatenated in order; its key is `kind i16, page number i64`,
-big-endian so that keys sort.
+big-endian so that keys sort. For pages with more records, see `WIDE_PAGE`.
 """
 
 from typing import Final
@@ -612,10 +612,20 @@ CONDUCT_SIZE: Final = 56
 RECENT_IDS: Final = 26
 """The client order id of an order that has ended.
 
-The page number is the account, and the oldest id is first.
+An account's oldest id is first. The number of a narrow page is the account. On a wide page, two i32
+come before each account's ids: the account, and how many follow.
 """
 RECENT_IDS_CLIENT_ORDER_ID: Final = 0  # i64
 RECENT_IDS_SIZE: Final = 8
+
+PAGE_MOVE: Final = 75
+"""How far the move to wide pages has come.
+
+It exists from the switch to rules 10 until no page is narrow.
+"""
+PAGE_MOVE_ORDER: Final = 0  # i64
+PAGE_MOVE_ACCOUNT: Final = 8  # i64
+PAGE_MOVE_SIZE: Final = 16
 
 WALLET: Final = 27
 """What an owner's wallet has signed last. The record number is the owner's account."""
@@ -759,6 +769,15 @@ PAGE_SHIFT: Final = 6
 """A page holds 64 records."""
 PAGE_SLOTS: Final = 1 << PAGE_SHIFT
 PAGE_MASK: Final = PAGE_SLOTS - 1
+WIDE_PAGE: Final = 1 << 59
+"""This bit is set in the number of a wide page.
+
+Only ORDER and RECENT_IDS have such pages, since rules 10.
+"""
+WIDE_ORDER_SHIFT: Final = 8
+"""A wide page holds 256 orders. Orders end at random, so old pages are nearly empty."""
+WIDE_RECENT_IDS_SHIFT: Final = 4
+"""A wide page holds the recent ids of 16 accounts, which is up to 32 KiB by default."""
 PAGE_KEY_SIZE: Final = 10
 WINDOW_PAGE_SHIFT: Final = 10
 """A session has up to 1,024 pages of stored replies."""

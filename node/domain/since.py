@@ -162,3 +162,5 @@ APPROVALS_RESET_OWN_GROUPS: Final = 10
 """An approval may reset an order group that it made, until anybody else triggers or lowers it."""
 CANCELS_REACH_WAITING_ORDERS: Final = 10
 """A cancel with EVEN_IF_WAITING keeps the remainder of an order in a taker delay from resting."""
+WIDE_PAGES: Final = 10
+"""Orders and recent ids are on wider pages, so a snapshot has fewer. No trade depends on it."""

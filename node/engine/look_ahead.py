@@ -16,7 +16,6 @@ from mypy_extensions import i64
 
 from quorumbook.node.domain import commands as layout
 from quorumbook.node.domain.limits import RECENT_IDS_PER_ACCOUNT
-from quorumbook.node.domain.records import PAGE_MASK
 from quorumbook.node.domain.terms import BUY_YES, NET, SELL_NO, SELL_YES
 from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.prefetch import (
@@ -57,6 +56,7 @@ class Upcoming:
         self.is_new: bool = False
         # Of a new order.
         self.is_bid: bool = False
+        self.is_buy: bool = False
         self.book_price: i64 = 0
         self.order_id: i64 = 0
         self.client_order_id: i64 = 0
@@ -78,6 +78,7 @@ class Upcoming:
             price = second & 0xFFFF
             self.client_order_id = first
             self.is_bid = intent == BUY_YES or intent == SELL_NO
+            self.is_buy = intent != SELL_YES and intent != SELL_NO
             is_yes = intent == BUY_YES or intent == SELL_YES
             price = price if is_yes else PRICE_SCALE - price
             # Every step must be safe by itself: some are skipped when the number of steps changes.
@@ -153,6 +154,7 @@ class Upcoming:
             return
         recent = self.account.recent_ids
         if recent is not None:
+            prefetch(recent.page, 2)
             prefetch_word(recent.ids, -2)
             prefetch_word(recent.ids, recent.forgotten)
             prefetch_word(recent.ids, len(recent.ids))
@@ -192,7 +194,8 @@ class Upcoming:
                 prefetch(level.tail, 2)
             position = self.account.recent_positions[self.market & (RECENT_POSITIONS - 1)]
             if position is not None:
-                prefetch(position.page, 1)
+                if not self.is_buy:
+                    prefetch(position.page, 1)
                 prefetch(position.tiny, 1)
                 if self.is_bid:
                     prefetch(position.last_bid, 2)
@@ -209,7 +212,8 @@ class Upcoming:
         """Ask for what marks an old order and its position as changed, and what counts it."""
         order = self.old_order
         if order is not None:
-            prefetch(order.position.page, 2)
+            if not order.is_buy:
+                prefetch(order.position.page, 2)
             prefetch(order.position.tiny, 1)
             _fetch_lists(order.page)
 
@@ -219,13 +223,13 @@ class Upcoming:
         if order is not None:
             _fetch_slots(order.page, order.id)
             page = order.position.page
-            if isinstance(page, RecordPage) and page.old_records is not None:
+            if not order.is_buy and isinstance(page, RecordPage) and page.old_records is not None:
                 _fetch_lists(page)
 
     def fetch_snapshot_slots(self) -> None:
         """Ask for the position's slots in those lists."""
         order = self.old_order
-        if order is not None:
+        if order is not None and not order.is_buy:
             page = order.position.page
             if isinstance(page, RecordPage) and page.old_records is not None:
                 _fetch_slots(page, order.position.number)
@@ -239,10 +243,10 @@ def _fetch_lists(page: RecordPage | None) -> None:
 
 def _fetch_slots(page: RecordPage | None, number: i64) -> None:
     if page is not None:
-        prefetch_slot(page.records, number & PAGE_MASK)
+        prefetch_slot(page.records, number - page.first)
         old_records = page.old_records
         if old_records is not None:
-            prefetch_slot(old_records, number & PAGE_MASK)
+            prefetch_slot(old_records, number - page.first)
 
 
 def _fetch_links(order: Order | None) -> None:

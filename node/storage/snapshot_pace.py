@@ -8,7 +8,7 @@ next snapshot, and it speeds up if the log grows faster than it proceeds.
 from collections.abc import Callable
 from typing import Final, NamedTuple
 
-LARGE_PAGES: Final = 2_000
+LARGE_PAGES: Final = 500
 """A snapshot with fewer changed pages is over too soon to be worth spreading."""
 SLICE_NS: Final = 1_000_000
 """How long the event loop encodes at a time if the snapshot is small or urgent."""

@@ -10,7 +10,8 @@ import pytest
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis, default_limits
 from quorumbook.node.domain.limits import CHECKPOINT_BYTES
-from quorumbook.node.engine.records.client_order_ids import ClientOrderIds, RecentIds
+from quorumbook.node.domain.records import RECENT_IDS
+from quorumbook.node.engine.records.pages import Page
 from quorumbook.node.engine.venue import Venue
 from quorumbook.node.entry_size import DOUBLING_NS, MANY_PAGES, SNAPSHOT_BYTES, EntrySize
 from quorumbook.node.storage.event_journal import EventJournal
@@ -88,7 +89,7 @@ def test_groups_are_small_before_and_during_a_large_snapshot(leader: Leader) -> 
     state.bytes_since_snapshot = state.limits[CHECKPOINT_BYTES] - 2 * FULL
     assert leader.size.next(FULL, 3) == FULL
     for number in range(MANY_PAGES):
-        state.touch(RecentIds(number, ClientOrderIds()))
+        state.touch(Page(RECENT_IDS, number))
     assert [leader.size.next(FULL, in_flight) for in_flight in (1, 2)] == [FULL, SNAPSHOT_BYTES]
 
     async def encode() -> None:

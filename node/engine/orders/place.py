@@ -70,7 +70,7 @@ def place(state: State, request: OrderRequest, result: CommandResult) -> Code:
             return place_later(state, request, account, market, delay_ns, result)
     order = make_order(state, request, account, market)
     result.value = order.id
-    state.touch_owner(order.position)
+    state.touch_backing(order)
     ledger.lock(order)
     result.filled = enter(state, order)
     return Code.OK

@@ -318,7 +318,7 @@ def replace_with_legs(state: State, totals: QuoteTotals, result: CommandResult) 
         assert market is not None
         order = make_order(state, leg, totals.account, market)
         order.fee_whole = leg.paid
-        state.touch_owner(order.position)
+        state.touch_backing(order)
         ledger.lock(order)
         entered.append(order)
     result.value = entered[0].id

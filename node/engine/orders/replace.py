@@ -64,6 +64,7 @@ def replace(
     order = make_order(state, request, old.account, old.position.market)
     order.leaves = leaves
     order.fee_whole = carried(old, request.lots)
+    state.touch_backing(order)
     ledger.lock(order)
     ledger.merge_pairs(order.position, state.treasury)
     result.value = order.id
@@ -103,8 +104,9 @@ def take_out(state: State, old: Order) -> None:
 
     Its shares are not merged before the new order is in.
     """
-    position = old.position
-    state.touch_all(position)
+    state.touch_backing(old)
+    state.touch(old.position.market.page)
+    state.touch_collateral(old.position.market)
     level = remove_from_book(state, old)
     leaves = old.leaves
     ledger.release(old, leaves)

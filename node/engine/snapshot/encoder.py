@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from blake3 import blake3
+from librt.strings import BytesWriter, write_i64_be
 from mypy_extensions import i64
 
 from quorumbook.node.domain import records
@@ -20,6 +21,8 @@ from quorumbook.node.engine.state.invariants import require
 from quorumbook.node.engine.state.state import State
 
 SHELF_SHIFT: Final = 8
+PAGE_BYTES: Final = 8_192
+"""In a step, a page counts once more for each time that it has this many bytes."""
 SHELVES_PER_PAGE: Final = 64
 """Digests of nodes that can be added to the root in the time of encoding one page."""
 
@@ -42,11 +45,12 @@ class HashNode:
 
     def rehash(self) -> None:
         """Update the node's digest from its pages."""
-        hasher = blake3(page_key(self.kind, self.number))
+        out = BytesWriter()
+        out.write(page_key(self.kind, self.number))
         for number in sorted(self.hashes):
-            hasher.update(number.to_bytes(8, "big"))
-            hasher.update(self.hashes[number])
-        self.digest = hasher.digest()
+            write_i64_be(out, number)
+            out.write(self.hashes[number])
+        self.digest = blake3(out.getvalue()).digest()
         self.changed = False
 
 
@@ -63,8 +67,12 @@ class StateTree:
         # indexes.
         self.busy: bool = False
 
-    def set(self, kind: i64, number: i64, value: bytes) -> HashNode:
-        """Store a page's new bytes, b"" for a deleted one; return its node."""
+    def set(self, kind: i64, number: i64, value: bytes) -> None:
+        """Store a page's new bytes, b"" for a deleted one."""
+        self.set_on(self.shelf_of(kind, number), number, value)
+
+    def shelf_of(self, kind: i64, number: i64) -> HashNode:
+        """Return the node of a page, and create it if there is none."""
         shelf_number = number >> SHELF_SHIFT
         key = page_key(kind, shelf_number)
         shelf = self.shelves.get(key)
@@ -72,6 +80,10 @@ class StateTree:
             shelf = HashNode(kind, shelf_number)
             self.shelves[key] = shelf
             insort(self.keys, key)
+        return shelf
+
+    def set_on(self, shelf: HashNode, number: i64, value: bytes) -> None:
+        """Like `set`, if the caller knows the page's node."""
         shelf.changed = True
         if len(value) > 0:
             if number not in shelf.hashes:
@@ -80,7 +92,6 @@ class StateTree:
         elif number in shelf.hashes:
             self.page_count -= 1
             del shelf.hashes[number]
-        return shelf
 
     def rehash(self, shelf: HashNode) -> None:
         """Update a node; delete it if it has no pages left."""
@@ -170,14 +181,13 @@ class Snapshot:
             return True
         left = pages
         while left > 0 and self.encoded < len(self.frozen):
-            self.encode(self.frozen[self.encoded])
+            left -= 1 + self.encode(self.frozen[self.encoded]) // PAGE_BYTES
             self.encoded += 1
-            left -= 1
         while left > 0 and self.rehashed < len(self.shelves):
             self.tree.rehash(self.shelves[self.rehashed])
             self.rehashed += 1
             left -= 1
-        if left == 0:
+        if left <= 0:
             return False
         root = self.root
         if root is None:
@@ -197,8 +207,8 @@ class Snapshot:
         self.tree.busy = False
         return True
 
-    def encode(self, page: Page) -> None:
-        """Return the page's bytes at the freeze: its saved image if it has changed since."""
+    def encode(self, page: Page) -> i64:
+        """Add the page's bytes at the freeze to the changes, and return how many they are."""
         image = page.image
         has_changed = page.old_records is not None
         if image is None:
@@ -209,13 +219,13 @@ class Snapshot:
             if has_changed:
                 self.pages.touch(page)
             else:
-                page.leave()
+                page.tidy()
         self.changes.append((page_key(page.kind, page.number), image))
-        known = self.tree.shelves.get(page_key(page.kind, page.number >> SHELF_SHIFT))
-        fresh = known is None or not known.changed
-        shelf = self.tree.set(page.kind, page.number, image)
-        if fresh:
+        shelf = self.tree.shelf_of(page.kind, page.number)
+        if not shelf.changed:
             self.shelves.append(shelf)
+        self.tree.set_on(shelf, page.number, image)
+        return len(image)
 
 
 def digests(pages: Iterable[tuple[bytes, bytes]]) -> tuple[bytes, bytes]:

@@ -27,6 +27,7 @@ RECORD_SIZES: dict[int, int] = {
     records.BOUNDS: records.BOUNDS_SIZE,
     records.STOP: records.STOP_SIZE,
     records.RECENT_IDS: records.RECENT_IDS_SIZE,
+    records.PAGE_MOVE: records.PAGE_MOVE_SIZE,
     records.WALLET: records.WALLET_SIZE,
     records.PROTECTION: records.PROTECTION_SIZE,
     records.SIGNING: records.SIGNING_SIZE,

@@ -1,7 +1,7 @@
 """Prefetches the records that the next orders of a snapshot will need. It changes no state.
 
 Loading an order mostly waits for memory, like placing one. So the steps of `Upcoming` run here too,
-each for a whole page of orders before the next step begins.
+each for a whole batch of orders before the next step begins.
 """
 
 from typing import Final
@@ -28,10 +28,9 @@ class LoadAhead:
         self.batch: Final[list[Upcoming]] = [Upcoming(state) for _ in range(BATCH)]
         self.is_on: bool = can_prefetch()
 
-    def fetch_owners(self, page: bytes) -> None:
-        """Ask for the accounts and positions of the ORDER records in a page."""
-        batch = self.batch[: len(page) // records.ORDER_SIZE if self.is_on else 0]
-        offset: i64 = 0
+    def fetch_owners(self, page: bytes, offset: i64) -> None:
+        """Ask for the accounts and positions of up to `BATCH` ORDER records from `offset` on."""
+        batch = self.batch[: (len(page) - offset) // records.ORDER_SIZE if self.is_on else 0]
         for upcoming in batch:
             upcoming.is_new = True
             upcoming.book_price = 0

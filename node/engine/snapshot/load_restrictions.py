@@ -7,7 +7,6 @@ from quorumbook.node.domain import records, terms
 from quorumbook.node.engine.accounts.heartbeats import heartbeats_of
 from quorumbook.node.engine.records.account import SubaccountLink
 from quorumbook.node.engine.records.agent import ENTRIES, Agent, Approval
-from quorumbook.node.engine.records.client_order_ids import RecentIds
 from quorumbook.node.engine.records.fields import i32_at, scope_of, subject_of
 from quorumbook.node.engine.records.order import Order
 from quorumbook.node.engine.records.restrictions import Heartbeat, KillSwitch, TradingLimits
@@ -174,20 +173,6 @@ def load_kill_switch(state: State, value: bytes, offset: i64) -> None:
     stop.job = read_i64_le(value, offset + records.STOP_SWEEP)
     if not state.add_kill_switch(stop):
         raise SnapshotError("what is stopped is missing")
-
-
-def load_recent_ids(state: State, number: i64, value: bytes) -> None:
-    """Load an account's page of RECENT_IDS."""
-    account = state.account(number)
-    if account is None:
-        raise SnapshotError("an account is missing whose orders are over")
-    recent = RecentIds(number, account.orders_by_client)
-    state.pages.touch(recent)
-    account.recent_ids = recent
-    offset: i64 = 0
-    while offset < len(value):
-        recent.keep(read_i64_le(value, offset))
-        offset += records.RECENT_IDS_SIZE
 
 
 def load_heartbeats(state: State, number: i64, value: bytes) -> None:

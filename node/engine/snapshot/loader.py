@@ -43,7 +43,6 @@ from quorumbook.node.engine.snapshot.load_markets import load_life, market_of
 from quorumbook.node.engine.snapshot.load_restrictions import (
     load_account_settings,
     load_heartbeats,
-    load_recent_ids,
     seat_keys,
     seat_order,
 )
@@ -54,6 +53,7 @@ from quorumbook.node.engine.snapshot.load_vault import (
     load_piece,
     load_vault_record,
 )
+from quorumbook.node.engine.snapshot.load_wide_pages import WidePages
 from quorumbook.node.engine.state import ledger
 from quorumbook.node.engine.state.ledger import collateral_of, count_held
 from quorumbook.node.engine.state.state import State
@@ -71,6 +71,7 @@ class Loader:
         self.sweep_count: i64 = 0
         self.ahead: LoadAhead = LoadAhead(state)
         self.agreements: Agreements = Agreements(state)
+        self.wide_pages: WidePages = WidePages(state)
         # Oldest first, and the number of the key that placed each, because keys are loaded later.
         self.resting: list[Order] = []
         self.key_numbers: vec[i64] = vec[i64]()
@@ -89,7 +90,7 @@ class Loader:
             load_replies(self.state, number, value)
             return
         if kind == records.RECENT_IDS:
-            load_recent_ids(self.state, number, value)
+            self.wide_pages.load_recent_ids(number, value)
             return
         if kind == records.HEARTBEAT:
             load_heartbeats(self.state, number, value)
@@ -104,18 +105,32 @@ class Loader:
             load_archive(self.state, kind, number, value)
             return
         if kind == records.ORDER:
-            self.ahead.fetch_owners(value)
+            self.load_orders(number, value)
+            return
         offset: i64 = 0
         while offset < len(value):
             self.load_record(kind, value, offset)
             offset += size
 
+    def load_orders(self, number: i64, value: bytes) -> None:
+        """Load a page of ORDER records."""
+        self.wide_pages.expect_orders(number, value)
+        offset: i64 = 0
+        while offset < len(value):
+            if offset % (BATCH * records.ORDER_SIZE) == 0:
+                self.ahead.fetch_owners(value, offset)
+            self.load_order(value, offset)
+            offset += records.ORDER_SIZE
+        page = self.state.orders.table.page(number)
+        assert page is not None
+        page.tidy()
+
     def load_record(self, kind: i64, value: bytes, offset: i64) -> None:  # noqa: C901, PLR0912 - kinds
         """Load one record."""
-        if kind == records.ORDER:  # Nearly all records are orders and positions.
-            self.load_order(value, offset)
-        elif kind == records.POSITION:
+        if kind == records.POSITION:  # Nearly all records are orders and positions.
             self.load_position(value, offset)
+        elif kind == records.PAGE_MOVE:
+            self.wide_pages.move = value
         elif kind == records.WAITING_ORDER:
             load_waiting_order(self.state, self.read_order(value, offset), value, offset)
         elif kind == records.TAKER_DELAY or kind == records.DELAY_RESULT:
@@ -415,6 +430,7 @@ class Loader:
         """Check the counts and declare every page clean: it equals the snapshot."""
         state = self.state
         self.agreements.keep()
+        self.wide_pages.finish()
         # The newest keys may be deleted, however many, since each took a command.
         newest = state.key_count - len(state.keys) + 1
         if not 0 <= newest <= state.commands or not self.has_all():
