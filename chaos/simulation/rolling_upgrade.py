@@ -74,6 +74,7 @@ class RollingUpgrade:
             try:
                 await client.open()
                 await client.admin.set_rules(NEWEST_RULES)
+                await client.admin.checkpoint()  # Records are often still moving to other pages.
             except ClientError as error:
                 world.note("operator", "rules", f"does not get rules {NEWEST_RULES}: {error}")
             else:

@@ -42,6 +42,7 @@ from quorumbook.chaos.simulation.invariants.venue import (
     BooksAreSound,
     KillSwitchesHold,
     MoneyIsConserved,
+    SnapshotsAreWhole,
     SnapshotsRestore,
 )
 from quorumbook.chaos.simulation.invariants.wallets import KeysFollowWallets
@@ -83,4 +84,5 @@ INVARIANTS: Final[tuple[type[Invariant], ...]] = (
     EveryCommandIsAnswered,
     KeysFollowWallets,
     SnapshotsRestore,
+    SnapshotsAreWhole,
 )

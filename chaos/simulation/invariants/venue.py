@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import LogEvent
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
@@ -214,6 +215,18 @@ class KillSwitchesHold(Invariant):
             f"orders of accounts have locked {locked}, those of keys {exposed} micro-USDC after "
             f"{applied.index}",
         )
+
+
+class SnapshotsAreWhole(Invariant):
+    """After each entry, the pages that were marked as changed make up the whole state."""
+
+    name = "snapshots miss no change"
+
+    def ended(self) -> None:
+        """Replay the log with a snapshot after each entry, and without any."""
+        log = [(one.index, one.entry) for one in self.cluster.log.in_order()]
+        stale = first_stale_page(self.cluster.setting.genesis, log)
+        self.require(not stale, stale)
 
 
 class SnapshotsRestore(Invariant):

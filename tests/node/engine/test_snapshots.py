@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from quorumbook.node.domain import records
+from quorumbook.node.domain import records, vault_records
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, Role
 from quorumbook.node.engine.queries import record_bytes
 from quorumbook.node.engine.snapshot.encoder import Root, StateTree, digests
-from quorumbook.node.engine.snapshot.format import NewerRulesError, SnapshotError
+from quorumbook.node.engine.snapshot.format import RECORD_SIZES, NewerRulesError, SnapshotError
 from quorumbook.node.engine.snapshot.interval import snapshot_interval
 from quorumbook.node.engine.venue import Venue, restore
 from tests.support.commands import accounts as a
@@ -19,7 +19,8 @@ from tests.support.commands import basic as c
 from tests.support.commands import lifecycle as life
 from tests.support.commands import orders as o
 from tests.support.commands import rules as r
-from tests.support.engine.page_watch import touched_before_changed
+from tests.support.engine.page_watch import tables_of, touched_before_changed
+from tests.support.engine.vault_venue import BoundVenue
 from tests.support.engine.venue_driver import (
     USDC,
     Pages,
@@ -291,6 +292,17 @@ def test_driver_detects_a_page_changed_before_it_is_marked_dirty(touch_first: bo
     else:
         with pytest.raises(AssertionError, match="before they were touched"):
             change()
+
+
+def test_driver_watches_every_kind_of_record() -> None:
+    """So each test of any command also tests that it marks what it changes."""
+    venue = BoundVenue(genesis())
+    venue.bind()
+    apart = {records.VENUE, records.TREASURY, vault_records.VAULT, records.HEARTBEAT}
+    apart |= {records.ARCHIVED_EVENT, records.ARCHIVED_MARKET}
+    written_in_one_place = {records.WINDOW, vault_records.PAYLOAD, vault_records.PIECE}
+    watched = {table.kind for table in tables_of(venue.venue.state)}
+    assert watched | apart | written_in_one_place == RECORD_SIZES.keys()
 
 
 def test_root_digests_computed_in_steps_match_the_trees() -> None:

@@ -10,6 +10,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.limits import Limit
@@ -236,6 +237,7 @@ def test_incremental_checkpoints_add_up_to_a_full_checkpoint(
     once = recorded.fresh()
     recorded.apply_each(once, recorded.records)
     assert often.checkpoint() == once.checkpoint()
+    assert not first_stale_page(often.genesis, often.log)
 
 
 @settings(max_examples=FEWER)

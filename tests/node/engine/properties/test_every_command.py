@@ -2,6 +2,7 @@
 
 import pytest
 
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import SESSION_OPEN, SIGNED
 from quorumbook.node.domain.entries import NEWEST_RULES
@@ -186,6 +187,7 @@ def test_engine_and_reference_model_accept_a_command_of_every_kind(rules: int) -
     tour.bet()
     tour.end_whole_event()
     tour.pair.check()
+    assert not first_stale_page(tour.pair.engine.genesis, tour.pair.engine.log)
     others = {c.Redeem.kind, r.Protect.kind, r.SignaturesRequire.kind, r.VotesWithdraw.kind}
     others |= {p.BrokerApprove.kind, p.ApprovalSet.kind, p.ApprovalEnd.kind, p.ApprovalTighten.kind}
     others |= {*range(VAULT_BIND, VAULT_SEEN + 1), SIGNED, r.LateLimitSet.kind}

@@ -3,6 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, Intent, MarketState
 from tests.support.commands import basic as c
@@ -100,6 +101,7 @@ def test_two_keys_of_staff_decide_no_more_than_the_limit(flow: list[c.Command | 
     assert sum(decided.values()) <= LIMIT
     assert venue.state_of(FEED_MARKET) == MarketState.OPEN
     assert venue.restored().checkpoint() == venue.checkpoint()
+    assert not first_stale_page(venue.genesis, venue.log)
 
 
 def test_old_vault_gets_no_conversion_after_an_elimination() -> None:

@@ -6,6 +6,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands.vault import InboxSeen
@@ -180,3 +181,4 @@ def test_ledgers_agree_and_exits_are_paid_after_any_chain_activity(
     engine.flush()
     assert engine.vault is not None
     assert engine.vault.exits == []
+    assert not first_stale_page(engine.genesis, engine.log)
