@@ -4,6 +4,8 @@ from typing import Final, NamedTuple
 
 RESTORED: Final = ("one log", "replay equals live", "snapshot and log give the live digest")
 """Invariants that break if a node starts with another state than the saved one."""
+STALE: Final = (*RESTORED, "snapshots miss no change")
+"""Invariants that break if a snapshot has other bytes than the state."""
 
 
 class Mutant(NamedTuple):

@@ -776,8 +776,11 @@ Only ORDER and RECENT_IDS have such pages, since rules 10.
 """
 WIDE_ORDER_SHIFT: Final = 8
 """A wide page holds 256 orders. Orders end at random, so old pages are nearly empty."""
-WIDE_RECENT_IDS_SHIFT: Final = 4
-"""A wide page holds the recent ids of 16 accounts, which is up to 32 KiB by default."""
+WIDE_RECENT_IDS_SHIFT: Final = 2
+"""A wide page holds the recent ids of 4 accounts, up to 8 KiB by default.
+
+With more, one active account would rewrite many idle ones.
+"""
 PAGE_KEY_SIZE: Final = 10
 WINDOW_PAGE_SHIFT: Final = 10
 """A session has up to 1,024 pages of stored replies."""

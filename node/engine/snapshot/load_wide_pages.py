@@ -33,7 +33,7 @@ class Widths:
         if first < 0 or self.table.place_of(first) != page or self.table.place_of(last) != page:
             raise SnapshotError(f"page {page} of kind {self.table.kind} has another page's records")
 
-    def require(self, wide_from: i64) -> None:
+    def begin_wide_at(self, wide_from: i64) -> None:
         """Set where the wide pages begin, if the loaded ones agree."""
         if not self.last_narrow < wide_from <= self.first_wide:
             raise SnapshotError(f"a page of kind {self.table.kind} has the wrong width")
@@ -92,5 +92,5 @@ class WidePages:
             if not has_wide_pages:
                 raise SnapshotError("records move to wide pages under rules that have none")
             self.state.page_move.set(order_id, account)
-        self.orders.require(order_id)
-        self.recent_ids.require(account)
+        self.orders.begin_wide_at(order_id)
+        self.recent_ids.begin_wide_at(account)
