@@ -1,6 +1,7 @@
 """A rolling upgrade: nodes get a newer program one by one, then an operator switches the rules."""
 
 import asyncio
+from collections.abc import Awaitable
 from functools import partial
 from random import Random
 from typing import Final
@@ -10,6 +11,7 @@ from quorumbook.chaos.simulation.world import World
 from quorumbook.client.client import Client
 from quorumbook.client.errors import ClientError
 from quorumbook.node.domain.entries import NEWEST_RULES
+from quorumbook.node.domain.terms import Intent
 
 FAULTS: Final = {"upgrade": "Replace a node's program by one that supports newer trading rules."}
 """What happens in about every third seed, beside what is planned."""
@@ -19,6 +21,9 @@ _INSTALLING_NS: Final = 50_000_000
 _PACE_SECONDS: Final = 0.15
 _WINDOW: Final = 16
 """The smallest one, which every venue allows."""
+_ACCOUNTS: Final = 160
+_ORDERS: Final = 100
+"""With these, the move to wide pages takes ten entries, so that faults can meet it."""
 
 
 class RollingUpgrade:
@@ -69,15 +74,34 @@ class RollingUpgrade:
         addresses, key = world.setting.client_addresses, world.setting.operator
         source = Random(random.random())
         client = Client(addresses, key, window=_WINDOW, timing=world.client_timing, random=source)
+        is_grown = False
         while world.replay.venue.rules_version < NEWEST_RULES:
             await asyncio.sleep(_PACE_SECONDS * random.random())
             try:
                 await client.open()
-                await client.admin.set_rules(NEWEST_RULES)
-                await client.admin.checkpoint()  # Records are often still moving to other pages.
+                if not is_grown:
+                    is_grown = True
+                    await _grow(client)
+                # With the switch, records begin to move to wide pages. The snapshot meets that.
+                await _in_order(client.admin.set_rules(NEWEST_RULES), client.admin.checkpoint())
             except ClientError as error:
                 world.note("operator", "rules", f"does not get rules {NEWEST_RULES}: {error}")
             else:
                 world.note("operator", "rules", f"has switched to rules {NEWEST_RULES}")
         await client.close()
         self._is_asking = False
+
+
+async def _grow(client: Client) -> None:
+    """Add accounts and the lowest bids, as far as the exchange accepts them."""
+    names = (b"idle" + number.to_bytes(16) for number in range(_ACCOUNTS))
+    accounts = [client.admin.open_account(name, name.ljust(32)) for name in names]
+    bids = [client.orders.place(1, Intent.BUY_YES, 100, 1, account=1) for _ in range(_ORDERS)]
+    await asyncio.gather(*accounts, *bids, return_exceptions=True)
+
+
+async def _in_order(*commands: Awaitable[object]) -> None:
+    """Send commands without a pause between them, and raise the first one's error."""
+    first, *_ = await asyncio.gather(*commands, return_exceptions=True)
+    if isinstance(first, BaseException):
+        raise first

@@ -2,6 +2,7 @@
 
 import pytest
 
+from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.client.record_types.life_records import parse_resolution
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, MarketState, ResolutionStage, Role
@@ -278,6 +279,7 @@ def test_only_a_result_or_a_note_that_one_could_confirm_can_be_refused(venue):
     assert end(venue, closing, venue.sam) == Code.OK
 
     assert (waiting(venue), states(venue, markets)) == ({revocation.body()}, [HALTED] * 2)
+    assert not first_stale_page(venue.genesis, venue.log)
 
 
 def test_vote_is_not_ended_by_the_id_of_an_earlier_one_in_its_slot(venue):
