@@ -40,7 +40,7 @@ Side = Literal["buy", "sell"]
 TimeInForce = Literal["gtc", "gtd", "ioc", "fok", "post_only"]
 Leg = tuple[MarketName, str] | answers.PricedLeg
 """A market and an outcome, or a leg of a preview."""
-_HEARTBEAT_SECONDS: Final = 2.0
+HEARTBEAT_SECONDS: Final = 2.0
 """The exchange waits ten. More frequent ones leave more of that time for an outage."""
 _OVER_HTTP: Final = (
     "this cancel goes over HTTP, so it cannot vouch for earlier orders without an answer: %s"
@@ -565,11 +565,11 @@ class WebClient(MarketData):
     async def _send_heartbeats(self) -> None:
         api, failure = self._api.without_retries(), ""
         while True:
-            await asyncio.sleep(_HEARTBEAT_SECONDS / 4 if failure else _HEARTBEAT_SECONDS)
+            await asyncio.sleep(HEARTBEAT_SECONDS / 4 if failure else HEARTBEAT_SECONDS)
             try:
                 # One that hangs must not keep back the next, which may reach another process.
                 with suppress(TimeoutError):
-                    async with asyncio.timeout(_HEARTBEAT_SECONDS):
+                    async with asyncio.timeout(HEARTBEAT_SECONDS):
                         await api.send("POST", "/v1/heartbeats")
                 failure = ""
             except ApiError as error:

@@ -109,6 +109,8 @@ class _WebStream(VirtualStream):
         self.close()
 
     def write(self, data: bytes | bytearray | memoryview[Any]) -> None:
+        if not self._request and self._own != SERVERS:
+            self._owner.on_request(bytes(data))
         if self._is_answered and b"ordered=true" not in self._request:
             self._request, self._is_answered = bytes(data[:200]), False
         super().write(bytes(data))
@@ -144,7 +146,12 @@ class ClientNetwork(Network):
         """By a user's address."""
         self.silent_descriptor, self._other_end = os.pipe()
         self._near = _FixedLink(scheduler, random, _NEAR_NS)
-        self._far = _FixedLink(scheduler, random, max(latency_ns, _NEAR_NS))
+        self.latency_ns: Final = max(latency_ns, _NEAR_NS)
+        self._far = _FixedLink(scheduler, random, self.latency_ns)
+        self.connecting_ns = 2 * self.latency_ns
+        """How long a user waits for a new connection."""
+        self.on_request: Callable[[bytes], None] = lambda _: None
+        """Gets the first bytes that a user writes to each connection."""
 
     def close(self) -> None:
         """Give back what the operating system has lent."""
@@ -191,7 +198,7 @@ class ClientNetwork(Network):
         if host not in self.faults or port != WEB_PORT:
             message = f"only the test exchange can be reached here, and not {host}:{port}"
             raise ConnectionRefusedError(errno.ECONNREFUSED, message)
-        await asyncio.sleep(2 * (self._far.arrival_ns() - self.scheduler.now_ns) / 1e9)
+        await asyncio.sleep(self.connecting_ns / 1e9)
         if self.scheduler.now_ns < self.faults[host].offline_until_ns:
             raise ConnectionRefusedError(errno.ECONNREFUSED, "the test has taken this user offline")
         server, protocol = self._servers[SERVERS, WEB_PORT], factory()

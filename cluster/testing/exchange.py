@@ -70,6 +70,8 @@ class Exchange:
     context manager, and await its coroutines and its clients' within `run`.
     """
 
+    _make_servers: type[Servers] = Servers
+
     def __init__(
         self,
         *,
@@ -104,7 +106,7 @@ class Exchange:
             ending.callback(SCRATCH_FOLDERS.discard, folder)
             world = self.world = World(self._start_ns, self._latency_ns, self._seed)
             ending.callback(world.close)
-            servers = self.servers = Servers(world, folder, self._limits)
+            servers = self.servers = self._make_servers(world, folder, self._limits)
             self._catalogue = CatalogueAccess(servers.database)
             ending.callback(self._catalogue.close)
             ending.callback(world.end_tasks, world.servers)

@@ -111,4 +111,7 @@ class LoneNode:
         venue = self.venue
         venue.apply(index, entry)
         self._events.append(index, venue.events)
-        self.gateway.publish(venue.replies, venue.events)
+        self._publish(venue.replies, venue.events)
+
+    def _publish(self, replies: bytes, events: bytes) -> None:
+        self.gateway.publish(replies, events)

@@ -1,7 +1,7 @@
 """The programs of a test exchange: one node, the recorder on SQLite, and a web process."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import AsyncExitStack
 from pathlib import Path
 from typing import Final
@@ -25,7 +25,7 @@ from quorumbook.cluster.services.web.settings.web_settings import WebSettings
 from quorumbook.cluster.services.web.transport.fairness.metering import metered_task
 from quorumbook.cluster.testing.client_network import NODE_PORT, SERVERS, WEB_PORT
 from quorumbook.cluster.testing.timed_node import TimedNode
-from quorumbook.cluster.testing.world import World
+from quorumbook.cluster.testing.world import IS_ROUTINE, World
 from quorumbook.node.domain.entries import NEWEST_RULES
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.domain.terms import Role
@@ -45,6 +45,7 @@ class Servers:
 
     node: TimedNode
     services: Services
+    hub: Hub
     sockets: Sockets
 
     def __init__(self, world: World, folder: Path, limits: Mapping[str, int]) -> None:
@@ -58,21 +59,28 @@ class Servers:
     async def start(self) -> None:
         """Return when the web process is ready."""
         world = self._world
+        IS_ROUTINE.set(True)
         world.servers.set_task_factory(metered_task)
         self.node = TimedNode(world, self._genesis)
         await self.node.gateway.start(*NODE)
         self._ending.push_async_callback(self.node.gateway.stop)
-        broker, reader = (SigningKey(world.random.randbytes(32)) for _ in range(2))
+        await self._start_history()
+        await self._start_web(await self._new_key(Role.BROKER))
+        while not all(checks_of(self.services).values()):  # noqa: ASYNC110 - in virtual time
+            await asyncio.sleep(_LOOK_SECONDS)
+
+    async def _new_key(self, role: Role) -> SigningKey:
+        key = SigningKey(self._world.random.randbytes(32))
         async with Client([NODE], self.operator_key) as operator:
-            await operator.admin.grant_key(Role.BROKER, bytes(broker.verify_key))
-            await operator.admin.grant_key(Role.READER, bytes(reader.verify_key))
-        recorder = Recorder(self.database, Source([NODE], reader, None).reader)
-        recording = world.start(world.servers, recorder.run())
+            await operator.admin.grant_key(role, bytes(key.verify_key))
+        return key
+
+    async def _start_history(self) -> None:
+        source = Source([NODE], await self._new_key(Role.READER), None)
+        recorder = Recorder(self.database, source.reader)
+        recording = self._world.start(self._world.servers, recorder.run())
         self._ending.push_async_callback(_end, recording)
         while not recorder.progress.is_recording:  # noqa: ASYNC110 - in virtual time
-            await asyncio.sleep(_LOOK_SECONDS)
-        await self._start_web(broker)
-        while not all(checks_of(self.services).values()):  # noqa: ASYNC110 - the same
             await asyncio.sleep(_LOOK_SECONDS)
 
     async def _start_web(self, broker: SigningKey) -> None:
@@ -86,7 +94,8 @@ class Servers:
         )
         services = self.services = Services(settings)
         self._ending.push_async_callback(services.close)
-        hub, state, config = Hub(services), ServerState(), config_of(services)
+        hub = self.hub = Hub(services)
+        state, config = ServerState(), config_of(services)
         self._ending.callback(hub.close)
         self.sockets = sockets_of(hub, settings.connections, lambda: state.default_headers)
         config.load()
@@ -96,6 +105,10 @@ class Servers:
         await world.servers.create_server(
             lambda: WebProtocol(config, state, {}, world.servers), SERVERS, WEB_PORT
         )
+
+    def watched(self) -> Callable[[int], bool]:
+        """Return what tells whether a client may get a market's changes as they happen."""
+        return lambda _: True
 
     def new_url(self) -> str:
         """Return the site's address for one more user."""

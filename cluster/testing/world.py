@@ -4,12 +4,15 @@ While it runs, everything that tells one run from another is replaced: clocks, t
 """
 
 import asyncio
+import errno
 import logging
+import socket
 import sys
 import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent.futures import Executor, Future
 from contextlib import ExitStack, contextmanager
+from contextvars import Context, ContextVar
 from random import Random
 from threading import get_ident
 from typing import Any, Final
@@ -22,13 +25,19 @@ from structlog.types import EventDict
 from quorumbook.cluster.testing.client_network import SERVERS, ClientNetwork
 from quorumbook.cluster.testing.virtual.program_loop import ProgramLoop
 from quorumbook.cluster.testing.virtual.scheduler import Scheduler
+from quorumbook.cluster.testing.virtual.virtual_loop import VirtualHandle
 from quorumbook.config import chance, clocks, executors
 
 _BOOTED_NS: Final = 1_000_000 * 10**9
 """Where the monotonic clock begins. Code that starts a deadline at 0 takes that for long ago."""
 _STEPS_AT_ONE_TIME: Final = 2_000_000
 _ENDING_SECONDS: Final = 60
+_ROUTINE_SECONDS: Final = 0.05
+"""A shorter pause collects work, for which a request may wait."""
+IS_ROUTINE: Final = ContextVar("is_routine", default=False)
+"""Whether code runs on behalf of a program's own background task, and not of a message."""
 _real_monotonic_ns: Final = time.monotonic_ns
+_real_sleep: Final = time.sleep
 _log = logging.getLogger("quorumbook.testing")
 
 
@@ -56,6 +65,24 @@ class _Scheduler(Scheduler):
                 loop.adopt_generators()
 
 
+class _ServerLoop(ProgramLoop):
+    """It can slow down the timers of routine work."""
+
+    slowness = 1
+
+    def call_later(
+        self,
+        delay: float,
+        callback: Callable[..., object],
+        *args: Any,  # noqa: ANN401 - asyncio's
+        context: Context | None = None,
+    ) -> VirtualHandle:
+        is_routine = IS_ROUTINE.get() if context is None else context.get(IS_ROUTINE)
+        if is_routine and delay >= _ROUTINE_SECONDS:
+            delay *= self.slowness
+        return super().call_later(delay, callback, *args, context=context)
+
+
 class _TestLoop(ProgramLoop):
     """It notices a task that keeps the time from passing."""
 
@@ -78,7 +105,7 @@ class World:
         self.scheduler: Final = _Scheduler(_BOOTED_NS)
         self.random: Final = Random(seed)
         self.network: Final = ClientNetwork(self.scheduler, self.random, latency_ns)
-        self.servers: Final = ProgramLoop(self.scheduler, self.network, SERVERS, self._uncaught)
+        self.servers: Final = _ServerLoop(self.scheduler, self.network, SERVERS, self._uncaught)
         self.test: Final = _TestLoop(self.scheduler, self.network, SERVERS, self._uncaught)
         self._offset_ns = start_ns - _BOOTED_NS
         self._failure: BaseException | None = None
@@ -101,6 +128,14 @@ class World:
         """Return the time of the loops in seconds."""
         return self.monotonic_ns() / 1e9
 
+    perf_counter, perf_counter_ns = monotonic, monotonic_ns
+
+    def sleep(self, seconds: float) -> None:
+        """Do what `time.sleep` does, except in a test's task, for which no time would pass."""
+        if get_ident() == self._thread and self.scheduler.running is self.test:
+            raise RuntimeError("time.sleep stops a test exchange too: await asyncio.sleep instead")
+        _real_sleep(seconds)
+
     def thread_time(self) -> float:
         """Return 0: work takes no time, so that no quota depends on the machine."""
         return 0.0
@@ -110,6 +145,19 @@ class World:
     def jump(self, nanoseconds: int) -> None:
         """Move only the wall clock. The loops' timers do not notice."""
         self._offset_ns += nanoseconds
+
+    def idle_until_ns(self, most_ns: int) -> int:
+        """Return until when nothing else runs, or `most_ns` if that is earlier."""
+        next_ns = self.scheduler.next_ns(_is_cancelled)
+        return most_ns if next_ns is None else min(most_ns, next_ns + self._offset_ns)
+
+    def advance_to(self, time_ns: int) -> None:
+        """Move all clocks ahead within a callback, no further than `idle_until_ns` allows."""
+        self.scheduler.now_ns = max(self.scheduler.now_ns, time_ns - self._offset_ns)
+
+    def at(self, time_ns: int, work: Callable[[], None]) -> None:
+        """Call a function in the servers' loop at an exact time since 1970."""
+        self.scheduler.at(time_ns - self._offset_ns, self.servers.call_soon, (work,))
 
     @contextmanager
     def replacing(self) -> Iterator[None]:
@@ -125,8 +173,12 @@ class World:
             # A bot reads the standard library's clocks, for example for an order's expiry.
             traveller = ending.enter_context(time_machine.travel(0, tick=False))
             traveller.time_ns = self.time_ns
-            for name in ("monotonic", "monotonic_ns"):
+            for name in ("monotonic", "monotonic_ns", "perf_counter", "perf_counter_ns", "sleep"):
                 ending.enter_context(patch.object(time, name, getattr(self, name)))
+            # A blocking call would read today's prices, or send real orders to another exchange.
+            for name in ("connect", "connect_ex"):
+                guarded = _only_local(getattr(socket.socket, name))
+                ending.enter_context(patch.object(socket.socket, name, guarded))
             processors = structlog.get_config()["processors"]
             structlog.configure(processors=[self._divert_log, *processors])
             ending.callback(structlog.configure, processors=processors)
@@ -235,3 +287,17 @@ class World:
         self.test.kill()
         self.servers.kill()
         self.network.close()
+
+
+def _is_cancelled(arguments: tuple[object, ...]) -> bool:
+    return bool(arguments) and isinstance(arguments[0], VirtualHandle) and not arguments[0].alive
+
+
+def _only_local(connect: Callable[..., object]) -> Callable[..., object]:
+    def guarded(own: socket.socket, address: object) -> object:
+        if own.family in {socket.AF_INET, socket.AF_INET6}:
+            message = f"only the test exchange can be reached here, and not {address}"
+            raise ConnectionRefusedError(errno.ECONNREFUSED, message)
+        return connect(own, address)
+
+    return guarded

@@ -1,83 +1,180 @@
 """How soon a test exchange is ready, how fast days are replayed, and how true a backtest is.
 
-`CHANGES=300000` depth changes a day come from the real engine. They are replayed alone, for one day
-and for `DAYS=4`, and for `BOT_CHANGES=30000` with the guide's bot. Then that bot trades for
-`SECONDS=600` among simulated traders, for each of `SEEDS=3`, and is backtested on those files.
-Times are seconds of processor time.
+`ARGS` chooses among `start`, `alone`, `bot`, `week` and `live`. Times are processor time.
+
+- `alone` replays `CHANGES=300000` depth changes a day, for one day and for `DAYS=4`.
+- `bot` gives the guide's bot `BOT_CHANGES=30000` in five minutes and ten markets. If `NAUTILUS`
+  names a Python that has `nautilus_trader`, the same strategy runs there on the same files.
+- `week` gives it `WEEK_CHANGES=20000` a day for seven days, and then a day with hardly any.
+- `live` runs it for `SECONDS=300` among simulated traders on real processes, and backtests it.
 """
 
+import asyncio
 import io
+import json
+import os
+import signal
+import subprocess
+import sys
 import time
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import redirect_stderr, redirect_stdout
 from decimal import Decimal
 from multiprocessing import get_context
 from pathlib import Path
+from random import Random
+from statistics import quantiles
 from tempfile import TemporaryDirectory
 
-from quorumbook.client.history.day_files import day_paths
+from quorumbook import WebClient
+from quorumbook.client.history.database import open_database
+from quorumbook.client.history.day_files import DAY_NS
+from quorumbook.client.history.event_log import frames_after
 from quorumbook.cluster.services.history.day_writer import write_events
 from quorumbook.cluster.testing.backtest.replay import Cancels
 from quorumbook.cluster.testing.backtest.report import report_of
 from quorumbook.cluster.testing.backtest.running import Backtest, replay_alone, run_bot
-from quorumbook.testing import Exchange
+from quorumbook.node.protocol.messages import MARKET_DATA, VENUE
+from quorumbook.testing import Exchange, export_account
 from tests.benchmarks.figures import setting
 from tests.support.busy_days import busy_events
-from tests.support.recorded_crowd import GUIDES_BOT, TITLE, record
+from tests.support.exchanges import running_exchange
+from tests.support.recorded_crowd import FEES, GUIDES_BOT, TITLE, crowd
+
+CASH = 10_000
 
 
 def main():
     """Measure and print."""
+    parts = {"start": _start, "alone": _alone, "bot": _bot, "week": _week, "live": _live}
+    for name in sys.argv[1:] or parts:
+        with TemporaryDirectory() as scratch:
+            parts[name](Path(scratch))
+
+
+def _start(_):
     for name in ("first", "second"):
         began = time.process_time()
         with Exchange():
             print(f"the {name} test exchange is ready after {time.process_time() - began:.2f} s")
-    with TemporaryDirectory() as scratch:
-        _speed(Path(scratch))
-        for seed in range(setting("SEEDS", 3)):
-            _truth(Path(scratch, f"live-{seed}"), seed)
 
 
-def _alone(paths):
+def _peak_mb():
+    return int(Path("/proc/self/status").read_text().partition("VmHWM:")[2].split()[0]) // 1_024
+
+
+def _in_new_process(work, *arguments):
+    with ProcessPoolExecutor(1, get_context("spawn")) as process:  # For its own peak of memory.
+        return process.submit(work, *arguments).result()
+
+
+def _replay(paths):
     began = time.process_time()
     outcome = replay_alone(Backtest(paths=paths))
     assert outcome.replayed_lots == outcome.replay.traded_lots
     assert not outcome.replay.books_differing
-    peak_kb = int(Path("/proc/self/status").read_text().partition("VmHWM:")[2].split()[0])
-    return outcome.replay.depth_changes / (time.process_time() - began), peak_kb // 1_024
+    return outcome.replay.depth_changes / (time.process_time() - began), _peak_mb()
 
 
-def _speed(folder):
+def _alone(folder):
     changes, days = setting("CHANGES", 300_000), setting("DAYS", 4)
-    paths = write_events(folder / "alone", busy_events(changes * days, days * 86_400))
+    paths = write_events(folder, busy_events(changes * days, days * 86_400))
     for some in (paths[:1], paths):
-        with ProcessPoolExecutor(1, get_context("spawn")) as process:  # For its own peak.
-            rate, peak = process.submit(_alone, some).result()
+        rate, peak = _in_new_process(_replay, some)
         print(f"alone, {len(some)} files: {rate:,.0f} depth changes a second, in {peak} MB")
-    paths = write_events(folder / "bot", busy_events(setting("BOT_CHANGES", 30_000), 300))
-    began = time.process_time()
-    outcome = run_bot(Backtest(paths=paths), GUIDES_BOT, ["Market 1", "0.50"], io.StringIO())
-    rate = outcome.replay.depth_changes / (time.process_time() - began)
-    fills = len(outcome.results.fills)
-    print(f"with the guide's bot, which has {fills:,} fills: {rate:,.0f} depth changes a second")
 
 
-def _truth(folder, seed):
-    folder.mkdir()
-    seconds = setting("SECONDS", 600)
-    with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
-        fills, profit = record(folder, seconds, seed, with_bot=True)
-    shares = sum(fill.shares for fill in fills)
-    print(f"seed {seed}, live: {len(fills)} fills, {shares} shares, a profit of {profit}")
+def _run_guides_bot(paths, value="0.50"):
+    """Return the depth changes, the fills, the seconds from the first row, and each day's peak."""
+    began, peaks = [], {}
+
+    def note(start_ns, now_ns, _):
+        if not began:
+            began.append(time.process_time())
+        peaks[(now_ns - start_ns) // DAY_NS] = _peak_mb()
+
+    outcome = run_bot(Backtest(paths=paths), GUIDES_BOT, ["Market 1", value], io.StringIO(), note)
+    assert not outcome.failure
+    seconds = time.process_time() - began[0]
+    return outcome.replay.depth_changes, len(outcome.results.fills), seconds, [*peaks.values()]
+
+
+def _bot(folder):
+    paths = write_events(folder, busy_events(setting("BOT_CHANGES", 30_000), 300))
+    changes, fills, seconds, _ = _run_guides_bot(paths)
+    print(f"the guide's bot, {fills:,} fills: {changes / seconds:,.0f} depth changes a second")
+    if python := os.environ.get("NAUTILUS"):
+        program = Path(__file__).with_name("nautilus_backtest.py")
+        found = json.loads(subprocess.check_output([python, "-P", program, *paths]))
+        print(f"NautilusTrader, {found['fills']:,} fills: {changes / found['seconds']:,.0f}")
+
+
+def _week(folder):
+    paths = write_events(folder / "week", busy_events(7 * setting("WEEK_CHANGES", 20_000), 604_800))
+    changes, fills, seconds, peaks = _in_new_process(_run_guides_bot, paths)
+    print(f"a week, {changes:,} depth changes, {fills:,} fills: {seconds:.0f} s; MB: {peaks}")
+    seconds = _run_guides_bot(write_events(folder / "quiet", busy_events(300, 86_400)))[2]
+    print(f"a quiet day runs {86_400 / seconds:,.0f} times as fast as real time")
+
+
+def _live(folder):
+    database, markets = str(folder / "history.sqlite"), folder / "markets.csv"
+    markets.write_text(f"event,market,fees,min_shares\n{TITLE},{TITLE},{FEES},5\n")
+    with running_exchange(folder / "data", None, web=True, history=database) as terminal:
+        url, keys = terminal("status")["web"][0]["url"], {}
+        for name, cash in (("makers", 100_000), ("takers", 100_000), ("bot", CASH)):
+            terminal("account", "create", name, "--deposit", str(cash))
+            words = ["web", "key", name, "--data", str(terminal.data)]
+            keys[name] = terminal.invoke(words).stdout.strip()
+        terminal("market", "import", str(markets))
+        variables = os.environ | {"QUORUMBOOK_URL": url, "QUORUMBOOK_KEY": keys["bot"]}
+        command = [sys.executable, "-u", GUIDES_BOT, TITLE, "0.50"]
+        with subprocess.Popen(command, env=variables, stdout=subprocess.PIPE) as bot:
+            try:
+                bot.stdout.readline()
+                trips, fills, cash, held = asyncio.run(_trade(url, keys, bot, folder / "own.json"))
+            finally:
+                bot.kill()
+    history = open_database(database)
+    with history.transaction(read_only=True) as transaction:
+        frames = [
+            one for feed in (VENUE, MARKET_DATA) for one in frames_after(transaction, feed, 0)
+        ]
+    history.close()
+    paths, marks = write_events(folder / "days", frames), quantiles(trips, n=10)
+    print(f"a round trip takes {marks[4] * 1e3:.0f} ms, and one in ten {marks[8] * 1e3:.0f} ms")
     for cancels in Cancels:
-        paths, began = day_paths([folder / "days"]), time.process_time()
-        backtest = Backtest(paths=paths, without=folder / "own.json", cancels=cancels)
-        found = report_of(run_bot(backtest, GUIDES_BOT, [TITLE, "0.50"], io.StringIO()))
-        print(
-            f"  {cancels} cancelled first: {found['fill_count']} fills, {found['shares']} shares, "
-            f"a profit of {Decimal(found['profit'])}; "
-            f"{seconds / (time.process_time() - began):.0f} times as fast as real time"
+        options = {"without": folder / "own.json", "cancels": cancels, "latency": marks[4] / 2}
+        outcome = run_bot(
+            Backtest(paths=paths, **options), GUIDES_BOT, [TITLE, "0.50"], io.StringIO()
         )
+        found = report_of(outcome)
+        print(
+            f"{cancels} cancelled first: {found['fill_count']} fills, {found['shares']} shares, a "
+            f"profit of {found['profit']}; {found['own_orders']} {found['warnings']}"
+        )
+    price = Decimal(found["markets"][0]["price"])
+    profit = cash - CASH + sum(one.yes * price + one.no * (1 - price) for one in held)
+    print(f"live: {len(fills)} fills, {sum(one.shares for one in fills)} shares, {profit}")
+
+
+async def _trade(url, keys, bot, export):
+    """Let the crowd trade, stop the bot, and return the round trips and what the bot has."""
+    makers, takers, own = (WebClient(url, key) for key in keys.values())
+    async with makers, takers, own:
+        market, trips = (await makers.market(TITLE)).id, []
+        random, seconds = Random(setting("SEED", 1)), setting("SECONDS", 300)
+        trading = asyncio.create_task(crowd(makers, takers, market, random, seconds))
+        while not trading.done():
+            began = time.monotonic()
+            await takers.orders(market)
+            trips.append(time.monotonic() - began)
+            await asyncio.sleep(2)
+        await trading
+        bot.send_signal(signal.SIGINT)
+        await asyncio.to_thread(bot.communicate)
+        await own.cancel_all()
+        await export_account(own, export)  # It waits until the history is complete.
+        return trips, await own.fills(), (await own.balances()).cash, await own.positions()
 
 
 if __name__ == "__main__":

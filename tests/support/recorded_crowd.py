@@ -19,6 +19,7 @@ from quorumbook.testing import Exchange, export_account
 from tests.support.paths import ROOT
 
 TITLE = "Rain tomorrow"
+FEES = "2% / 0.5%"
 GUIDES_BOT = ROOT / "docs/examples/web_maker.py"
 
 
@@ -31,12 +32,12 @@ def record(folder, seconds, seed, *, latency=0.02, with_bot=False):
     async def trade(exchange):
         makers, takers = [await exchange.add_user(100_000) for _ in range(2)]
         bot = await exchange.add_user(10_000)
-        market = await exchange.add_market(TITLE, fees="2% / 0.5%", challenge="0s")
+        market = await exchange.add_market(TITLE, fees=FEES, challenge="0s")
         running = None
         if with_bot:
             os.environ.update(bot.environment)
             running = exchange.start(runpy.run_path(str(GUIDES_BOT))["main"](TITLE, "0.50"))
-        await _crowd(makers.client, takers.client, market, Random(seed), seconds)
+        await crowd(makers.client, takers.client, market, Random(seed), seconds)
         await exchange.resolve(market, "yes")
         if running is not None:
             running.cancel()
@@ -52,7 +53,7 @@ def record(folder, seconds, seed, *, latency=0.02, with_bot=False):
     return found
 
 
-async def _crowd(makers, takers, market, random, seconds):
+async def crowd(makers, takers, market, random, seconds):
     """Bid around a value that wanders near 0.50, cancel at random, and take now and then."""
     loop, cents, resting = asyncio.get_running_loop(), 50.0, []
     end = loop.time() + seconds

@@ -162,13 +162,14 @@ def _alone(found: dict[str, Any]) -> Result:
 def _with_bot(found: dict[str, Any], report: Path) -> Result:
     columns = ("name", "profit", "fees", "fills", "shares", "position")
     rows = [[market[name] for name in columns] for market in found["markets"]]
-    failure = found["failure"]
+    failure, sold = found["failure"], found["profit_if_sold"]
     return Result(
         found,
         *_recorded(found),
         *([Table(("market", *columns[1:]), rows)] if len(rows) > 1 else []),
         f"profit: {found['profit']} USDC, after {found['fees']} of fees; fills: "
         f"{found['fill_count']:,}",
+        *([f"if the open positions were sold now: {sold} USDC"] if sold != found["profit"] else []),
         *([f"the bot has ended early: {failure}"] if failure else []),
         f"report: {report}, with {report.with_suffix('.json').name} and the bot's output in "
         f"{report.with_suffix('.log').name}",

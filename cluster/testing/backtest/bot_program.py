@@ -1,11 +1,14 @@
 """Runs a bot's Python file, unchanged, on a test exchange."""
 
+import asyncio
 import os
 import runpy
 import sys
+import time
 from collections.abc import Callable, Coroutine, Mapping, Sequence
 from contextlib import ExitStack, redirect_stderr, redirect_stdout
 from pathlib import Path
+from threading import get_ident
 from typing import Any, NoReturn, TextIO
 from unittest.mock import patch
 
@@ -20,7 +23,15 @@ def run_program(
     def run_there(main: Coroutine[Any, Any, Any], **_: object) -> Any:  # noqa: ANN401 - the bot's
         return run(main)
 
+    def sleep(seconds: float) -> None:
+        if get_ident() == thread and asyncio._get_running_loop() is None:  # noqa: SLF001 - the public one raises
+            run(asyncio.sleep(seconds))
+        else:
+            usual_sleep(seconds)
+
+    thread, usual_sleep = get_ident(), time.sleep
     with ExitStack() as ending:
+        ending.enter_context(patch.object(time, "sleep", sleep))
         ending.enter_context(patch.dict(os.environ, variables))
         ending.enter_context(patch.object(sys, "argv", [str(file), *words]))
         ending.enter_context(patch.object(sys, "path", [str(file.resolve().parent), *sys.path]))

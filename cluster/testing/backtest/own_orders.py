@@ -3,7 +3,7 @@
 The files name no orders. So each is found by its price, its size and its millisecond.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict, deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
@@ -22,6 +22,7 @@ from quorumbook.cluster.testing.backtest.selection import Row
 from quorumbook.node.domain.units import PRICE_SCALE
 
 _MS: Final = 1_000_000
+_TAKEN_STAYS_NS: Final = 10**9
 _Level = tuple[int, str, int]
 """A market, a side and a price of YES."""
 
@@ -114,16 +115,29 @@ class OwnOrders:
             waiting.sort(key=lambda resting: resting.since_ms, reverse=True)
         self._resting = defaultdict[_Level, dict[str, _Resting]](dict)
 
-    def left_out_of(self, rows: Iterable[Row]) -> Iterator[Row]:
-        """Yield the rows with only the others' sizes, and without the account's trades as taker."""
+    def left_out_of(self, rows: Iterable[Row], *, has_bot: bool) -> Iterator[Row]:
+        """Yield the rows with only the others' sizes, and without the account's trades as taker.
+
+        What the account has taken stays for a second longer, so that its bot can take it again.
+        """
         others: dict[_Level, int] = {}
-        own_trades = defaultdict[_Level, int](int)
+        own_trades, kept = Counter[_Level](), Counter[_Level]()
+        leaving = deque[tuple[int, _Level, int]]()
         for row in rows:
             stamp_ns, _, _, market, kind, side, price, lots, change, traded, fill_id, _ = row
+            while leaving and leaving[0][0] <= stamp_ns:
+                at_ns, level, gone = leaving.popleft()
+                kept -= Counter({level: gone})
+                if size := others.pop(level, gone) - gone:
+                    others[level] = size
+                # As if it were traded: then it does not go twice if the bot has taken it.
+                yield at_ns, 0, 0, level[0], DEPTH, *level[1:], size, -gone, gone * has_bot, 0, ""
             if kind == TRADE and (fill := self._fills.get(fill_id)) is not None:
                 level = market, "ask" if side == "bid" else "bid", price
                 own_trades[level] += lots
                 if not fill.is_maker:
+                    kept[level] += lots
+                    leaving.append((stamp_ns + _TAKEN_STAYS_NS, level, lots))
                     continue
                 if (resting := self._resting[level].get(fill.order)) is not None:
                     resting.lots -= lots
@@ -134,7 +148,7 @@ class OwnOrders:
                 else:
                     self._open(level, stamp_ns // _MS)
                 own = sum(resting.lots for resting in self._resting.get(level, {}).values())
-                size = max(0, lots - own)
+                size = max(0, lots - own) + kept[level]
                 change = size - others.pop(level, 0)
                 if size:
                     others[level] = size

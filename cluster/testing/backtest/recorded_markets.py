@@ -63,6 +63,17 @@ class RecordedMarket:
             return (max(self.bids) + min(self.asks)) // 2
         return self.market.last_price
 
+    def proceeds(self, position: int) -> int:
+        """Return what the others' orders pay for a position, before fees. The rest is worth 0.
+
+        A negative position is YES that is owed, and costs the whole dollar if nobody offers it.
+        """
+        levels, left, total = self.bids if position > 0 else self.asks, abs(position), 0
+        for price in sorted(levels, reverse=position > 0):
+            lots = min(left, levels[price].lots)
+            left, total = left - lots, total + lots * price
+        return total if position > 0 else -total - left * PRICE_SCALE
+
     @property
     def is_as_recorded(self) -> bool:
         """Whether the engine's book has exactly the recorded sizes."""

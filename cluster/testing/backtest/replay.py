@@ -5,7 +5,7 @@ and price, from whoever is first. No level ever has more of the others' size tha
 """
 
 # ruff: noqa: FBT001 - each row makes these calls, and a keyword is slower.
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from enum import StrEnum
 from typing import Final
 
@@ -22,6 +22,8 @@ from quorumbook.node.domain.units import PRICE_SCALE
 from quorumbook.node.engine.venue import Venue
 
 _ENTRY_COMMANDS: Final = 1_000
+_SECOND_NS: Final = 10**9
+_NEVER_NS: Final = 1 << 62
 
 
 class Cancels(StrEnum):
@@ -50,6 +52,17 @@ class Replay:
         """What the rows have had so far."""
         self.books_compared = self.books_differing = 0
         """At the end of each day, and of the replay. With a bot, they are bound to differ."""
+        self.is_watched: Callable[[int], bool] = lambda _: False
+        """Tells whether the bot gets a market's changes as they happen."""
+        self.is_noticed = False
+        """Set it when a log entry has something for the bot. `feed` then ends with that moment."""
+        self.on_second: Callable[[], None] = lambda: None
+        """Is called before the first row of each second."""
+        self.last_ns = stamp_ns
+        """The time of the last row, once there are no more."""
+        self._second_ns = _NEVER_NS if is_alone else 0
+        self._moment_ns = _NEVER_NS
+        """If a command that waits may touch the bot: its time, which its log entry must have."""
         self._cancelled_first = -1 if cancels is Cancels.NEWEST else 0
         self._last_id = self._applied_id = 0
         self._next: Row | None = None
@@ -59,18 +72,33 @@ class Replay:
         self._bid_with, self._ask_with = yes.orders_by_client.get, no.orders_by_client.get
 
     def feed(self, rows: Iterator[Row], until_ns: int) -> int:
-        """Apply the rows up to a time, and return the time of the next one; 0 at their end."""
+        """Apply the rows up to a time, and return the time of the next one; 0 at their end.
+
+        Rows that the bot can neither see nor be touched by share a log entry. It returns early
+        when the bot has something to react to.
+        """
         session, markets = self.session, self.markets.by_recorded_number
+        is_alone, is_watched, self.is_noticed = self._is_alone, self.is_watched, False
         row, self._next = self._next or next(rows, None), None
         while row is not None:
             stamp_ns, _, _, number, kind, side, price, lots, change, traded, _, text = row
+            if stamp_ns > self._moment_ns:
+                self._flush()
+                self._moment_ns = _NEVER_NS
+                until_ns = 0 if self.is_noticed else until_ns
             if stamp_ns > until_ns:
                 self._next = row
                 break
+            if stamp_ns >= self._second_ns:
+                self._second_ns = stamp_ns - stamp_ns % _SECOND_NS + _SECOND_NS
+                self.on_second()
+            known = markets.get(number)
+            if not is_alone and (kind == TERMS or (known and is_watched(known.number))):
+                until_ns = stamp_ns
             if kind == DEPTH:
                 self.depth_changes += 1
-                if (known := markets.get(number)) is not None:
-                    if traded and self._is_alone:
+                if known is not None:
+                    if traded and is_alone:
                         _take_oldest(
                             (known.bids if side == "bid" else known.asks).get(price), traded
                         )
@@ -82,19 +110,21 @@ class Replay:
                 self.trades += 1
                 self.traded_lots += lots
                 # The engine ends an auction by itself, with the bot's orders in it.
-                if (known := markets.get(number)) is not None and not known.is_uncrossing:
+                if known is not None and not known.is_uncrossing:
                     session.stamp_ns = stamp_ns
                     self._place(known, side == "bid", price, lots, IOC)
             elif kind == TERMS:
                 self._flush()
                 session.stamp_ns = stamp_ns
                 self.markets.follow(parse_terms(text))
-            elif kind == OPENING_TERMS and number in markets:
-                self._compare(markets[number])
+            elif kind == OPENING_TERMS and known is not None:
+                self._compare(known)
             if len(session.records) >= _ENTRY_COMMANDS:
                 self._flush()
-            row = next(rows, None)
+            if (row := next(rows, None)) is None:
+                self.last_ns = stamp_ns
         self._flush()
+        self._moment_ns = _NEVER_NS
         return 0 if row is None else int(row[0])
 
     def compare_books(self) -> None:
@@ -146,6 +176,10 @@ class Replay:
     ) -> None:
         session, frames = self.session, self.session.frames
         self._last_id = name = self._last_id + 1
+        if not self._is_alone:
+            book = known.market.book
+            if force == IOC or (price >= book.asks.best if is_bid else price <= book.bids.best):
+                self._moment_ns = session.stamp_ns
         # One account buys only YES and the other only NO, so no order is a self-trade.
         if is_bid:
             frames.place(session.buyer_of_yes, known.number, name, price, BUY_YES, force, lots)

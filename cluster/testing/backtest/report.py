@@ -34,7 +34,7 @@ _ASSUMPTIONS: Final = (
     ),
     (
         "Shares that are still held count at the middle of the others' best prices, or else at the "
-        "last price."
+        "last price. To sell them now, the bot would take the others' orders, without fees."
     ),
 )
 
@@ -98,19 +98,21 @@ def _warnings(outcome: Outcome) -> list[str]:
     ]
     if count := replay.markets.incomplete:
         warnings.append(f"The files lack the fees and rules of {count:,} markets.")
+    if (errors := outcome.errors) is not None and errors.count:
+        warnings.append(
+            f"Exceptions that the bot has not handled: {errors.count:,}. The first: {errors.first}"
+        )
     return warnings
 
 
 def _trading(results: Results) -> dict[str, Any]:
     last, markets = results.samples[-1], results.markets
-    peak = fall = 0
-    for sample in results.samples:
-        peak = max(peak, sample.profit)
-        fall = max(fall, peak - sample.profit)
+    selling_loss = sum(result.selling_loss for result in markets.values())
     return {
         "profit": _money(last.profit),
+        "profit_if_sold": _money(last.profit - selling_loss),
         "fees": _money(last.fees),
-        "drawdown": _money(fall),
+        "drawdown": _money(results.largest_fall),
         "fill_count": last.fills,
         "shares": _shares(sum(result.lots for result in markets.values())),
         "markets": [_market(markets[number]) for number in sorted(markets)],
@@ -135,8 +137,10 @@ def _market(result: MarketResult) -> dict[str, Any]:
         "fills": result.fills,
         "shares": _shares(result.lots),
         "position": _shares(result.position),
+        "price": _text(result.value, PRICE_SCALE),
         "fees": _money(result.fees),
         "profit": _money(result.profit),
+        "profit_if_sold": _money(result.profit - result.selling_loss),
     }
 
 

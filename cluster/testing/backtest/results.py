@@ -44,6 +44,8 @@ class MarketResult:
     """What the market has paid less what it has cost, as if each NO were a YES that is sold."""
     value: int = 0
     """The latest price at which the position counts."""
+    selling_loss: int = 0
+    """At the end: how much less than at `value` the others' orders would pay for the position."""
 
     @property
     def profit(self) -> int:
@@ -54,28 +56,41 @@ class MarketResult:
 class Results:
     """Follows one account. It keeps each fill, and at most a thousand samples."""
 
-    def __init__(self, account: int, markets: RecordedMarkets, start_ns: int) -> None:
+    def __init__(self, account: int, markets: RecordedMarkets) -> None:
         self.fills: Final[list[OrderFilled]] = []
         self.markets: Final = defaultdict[int, MarketResult](MarketResult)
         """By their numbers in the backtest."""
-        self.samples = [Sample(start_ns, 0, 0, 0, 0)]
+        self.samples = list[Sample]()
         self.step_ns = _FIRST_STEP_NS
         """Between two samples."""
+        self.profit = self.largest_fall = self._peak = 0
+        """The fall is from an earlier peak, with a valuation in each second."""
+        self._held: set[int] = set()
         self._account, self._recorded = account, markets
 
-    def take(self, venue: Venue) -> None:
-        """Count the account's events of the last log entry."""
+    def take(self, venue: Venue) -> bool:
+        """Count the account's events of the last log entry, and return whether it has any."""
         if not (frames := select_events(venue.events, EXECUTIONS, self._account, 0)):
-            return
+            return False
         for event in iterate_events(frames):
-            if isinstance(event, OrderFilled):
-                self._take_fill(event)
-            elif isinstance(event, FeeReceived):
-                self.markets[event.market].fees -= event.amount
-            elif isinstance(event, Redeemed) and event.market in self.markets:
-                result = self.markets[event.market]
-                result.cash += result.position * event.price
-                result.position = 0
+            if isinstance(event, OrderFilled | FeeReceived) or (
+                isinstance(event, Redeemed) and event.market in self.markets
+            ):
+                self._take_event(event)
+        return True
+
+    def _take_event(self, event: OrderFilled | FeeReceived | Redeemed) -> None:
+        result = self.markets[event.market]
+        self.profit -= result.profit
+        if isinstance(event, OrderFilled):
+            self._take_fill(event)
+        elif isinstance(event, FeeReceived):
+            result.fees -= event.amount
+        else:
+            result.cash += result.position * event.price
+            result.position, result.value = 0, event.price
+        self.profit += result.profit
+        (self._held.add if result.position else self._held.discard)(event.market)
 
     def _take_fill(self, fill: OrderFilled) -> None:
         self.fills.append(fill)
@@ -90,14 +105,32 @@ class Results:
         result.position += lots
         result.cash -= lots * price
 
+    def revalue(self) -> None:
+        """Value the positions at the current prices, and note how far the profit has fallen."""
+        for number in self._held:
+            result = self.markets[number]
+            if known := self._recorded.by_number.get(number):
+                self.profit -= result.profit
+                result.value = known.value or result.value
+                self.profit += result.profit
+        self._peak = max(self._peak, self.profit)
+        self.largest_fall = max(self.largest_fall, self._peak - self.profit)
+
     def sample(self, now_ns: int) -> None:
         """Note the account's state. When there are too many samples, each second one goes."""
-        results = self.markets.values()
-        for number, result in self.markets.items():
-            if result.position and (known := self._recorded.by_number.get(number)):
-                result.value = known.value or result.value
+        self.revalue()
         if len(self.samples) >= _SAMPLES_MAX:
             self.samples, self.step_ns = self.samples[::2], 2 * self.step_ns
-        profit, position = sum(r.profit for r in results), sum(r.position for r in results)
-        fees = sum(result.fees for result in results)
-        self.samples.append(Sample(now_ns, profit, position, len(self.fills), fees))
+        position = sum(self.markets[number].position for number in self._held)
+        fees = sum(result.fees for result in self.markets.values())
+        self.samples.append(Sample(now_ns, self.profit, position, len(self.fills), fees))
+
+    def finish(self, now_ns: int) -> None:
+        """Take the last sample, and see what the positions would fetch."""
+        self.sample(now_ns)
+        for number in self._held:
+            result, known = self.markets[number], self._recorded.by_number.get(number)
+            # Shares of a market that has closed wait for its result, and nobody can sell them.
+            if known is not None and known.market.is_alive:
+                proceeds = known.proceeds(result.position)
+                result.selling_loss = result.position * result.value - proceeds

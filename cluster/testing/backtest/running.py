@@ -4,11 +4,10 @@ import asyncio
 import gc
 import traceback
 from collections.abc import Callable, Coroutine, Iterator, Mapping, Sequence
-from contextlib import suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from decimal import Decimal
-from functools import partial
 from pathlib import Path
 from typing import Any, Final, TextIO
 
@@ -17,9 +16,11 @@ from nacl.signing import SigningKey
 from quorumbook.client.history.day_files import read_batches, read_rows
 from quorumbook.cluster.testing.backtest.bot_program import run_program
 from quorumbook.cluster.testing.backtest.own_orders import OwnOrders
+from quorumbook.cluster.testing.backtest.quiet_servers import QuietServers
 from quorumbook.cluster.testing.backtest.replay import Cancels, Replay
 from quorumbook.cluster.testing.backtest.results import Results
 from quorumbook.cluster.testing.backtest.selection import Row, find_markets, period
+from quorumbook.cluster.testing.backtest.uncaught_errors import UncaughtErrors
 from quorumbook.cluster.testing.exchange import Exchange
 from quorumbook.cluster.testing.servers import launch_genesis
 from quorumbook.cluster.testing.world import StuckError
@@ -33,6 +34,7 @@ _STRETCH_NS: Final = 600 * 10**9
 _YOUNG_OBJECTS: Final = 200_000
 """Between two garbage collections. The engine leaves no cycles, so they only scan its books."""
 _FOR_EVER: Final = 1e9
+_MINUTE_NS: Final = 60 * 10**9
 Progress = Callable[[int, int, int], None]
 """Gets the start, the current time and the latest possible end, in nanoseconds."""
 
@@ -51,6 +53,8 @@ class Backtest:
     cancels: Cancels = Cancels.NEWEST
     without: Path | None = None
     limits: Mapping[str, int] = field(default_factory=dict)
+    is_quiet: bool = True
+    """False runs every timer and the recorder, and each moment by itself. Tests compare the two."""
 
 
 @dataclass(slots=True)
@@ -68,10 +72,15 @@ class Outcome:
     bot: Sequence[str] = ()
     failure: str = ""
     """Why the bot has ended the backtest early."""
+    errors: UncaughtErrors | None = None
 
 
 class _Over(BaseException):
     """Ends the bot's program when the rows have ended."""
+
+
+class _QuietExchange(Exchange):
+    _make_servers = QuietServers
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,21 +92,31 @@ class _Rows:
     own_orders: OwnOrders | None
 
 
-def _rows_of(backtest: Backtest) -> _Rows:
+def _rows_of(backtest: Backtest, *, has_bot: bool) -> _Rows:
     markets = find_markets(backtest.paths, backtest.markets) if backtest.markets else None
     rows = read_rows(backtest.paths, markets)
     own = None if backtest.without is None else OwnOrders(backtest.without)
-    start_ns, opening, rest = period(
-        own.left_out_of(rows) if own else rows, backtest.since_ns, backtest.until_ns
-    )
+    if own is not None:
+        rows = own.left_out_of(rows, has_bot=has_bot)
+    start_ns, opening, rest = period(rows, backtest.since_ns, backtest.until_ns)
     ends = (batch["stamp_ns"][-1].value for batch in read_batches(backtest.paths[-1:]))
     end_ns = max(start_ns, *ends, 0)
     return _Rows(start_ns, min(end_ns, backtest.until_ns or end_ns), opening, rest, own)
 
 
+@contextmanager
+def _collecting_seldom() -> Iterator[None]:
+    thresholds = gc.get_threshold()
+    gc.set_threshold(_YOUNG_OBJECTS)
+    try:
+        yield
+    finally:
+        gc.set_threshold(*thresholds)
+
+
 def replay_alone(backtest: Backtest, progress: Progress = lambda *_: None) -> Outcome:
     """Replay the days on an engine alone. Raises DeploymentError, DayFilesError."""
-    rows = _rows_of(backtest)
+    rows = _rows_of(backtest, has_bot=False)
     venue = Venue(launch_genesis(bytes(16), SigningKey(bytes(32)), backtest.limits))
     rules = venue.rules_version
 
@@ -107,14 +126,10 @@ def replay_alone(backtest: Backtest, progress: Progress = lambda *_: None) -> Ou
     replay = Replay(venue, commit, rows.start_ns, backtest.cancels, is_alone=True)
     next_ns = rows.start_ns
     replay.feed(iter(rows.opening), next_ns)
-    thresholds = gc.get_threshold()
-    gc.set_threshold(_YOUNG_OBJECTS)
-    try:
+    with _collecting_seldom():
         while next_ns:
             progress(rows.start_ns, next_ns, rows.latest_ns)
             next_ns = replay.feed(rows.rest, next_ns + _STRETCH_NS)
-    finally:
-        gc.set_threshold(*thresholds)
     replay.compare_books()
     lots = replay.markets.volume
     return Outcome(backtest, rows.start_ns, replay.session.stamp_ns, replay, rows.own_orders, lots)
@@ -128,13 +143,15 @@ def run_bot(
     progress: Progress = lambda *_: None,
 ) -> Outcome:
     """Run a Python file against the days. Raises DeploymentError, DayFilesError."""
-    rows = _rows_of(backtest)
+    rows = _rows_of(backtest, has_bot=True)
     start = datetime.fromtimestamp(rows.start_ns // 10**9 - _PREPARING_SECONDS, UTC)
     options: dict[str, Any] = {"latency": backtest.latency, "limits": backtest.limits}
-    with Exchange(start=start, max_seconds=_FOR_EVER, **options) as exchange, exchange.active():
+    kind = _QuietExchange if backtest.is_quiet else Exchange
+    exchange = kind(start=start, max_seconds=_FOR_EVER, **options)
+    with _collecting_seldom(), ExitStack() as patches, exchange, exchange.active():
         run = _Run(exchange, backtest, rows, progress)
-        variables = exchange.run(run.prepare())
-        exchange.world.test.set_exception_handler(partial(_log_uncaught, output))
+        variables = exchange.run(run.prepare(patches))
+        errors = UncaughtErrors(exchange.world.test, output)
         failure = ""
         try:
             run_program(bot, words, variables, run.run_main, output)
@@ -154,16 +171,11 @@ def run_bot(
         if run.interruption is not None:
             raise run.interruption
         run.finish()
+        errors.finish()
         outcome = Outcome(backtest, rows.start_ns, run.end_ns, run.replay, rows.own_orders)
         outcome.results, outcome.bot, outcome.failure = run.results, [bot.name, *words], failure
+        outcome.errors = errors
         return outcome
-
-
-def _log_uncaught(output: TextIO, _: object, context: dict[str, Any]) -> None:
-    """Let the bot go on after an exception in one of its other tasks, as asyncio does."""
-    output.write(f"{context['message']}\n")
-    if "exception" in context:
-        traceback.print_exception(context["exception"], file=output)
 
 
 class _Run:
@@ -183,43 +195,59 @@ class _Run:
         self.interruption: BaseException | None = None
         """Ctrl-C, a damaged file or the exchange's failure, which the bot must not hide."""
 
-    async def prepare(self) -> dict[str, str]:
+    async def prepare(self, patches: ExitStack) -> dict[str, str]:
         """Build the first books, wait for the start, and return the bot's variables."""
         world, node, rows = self._world, self._node, self._rows
         user = await self._exchange.add_user(self._backtest.cash)
         await self._exchange.operator.close()
+        # Otherwise the result would depend on which connections happen to be open.
+        world.network.connecting_ns = 0
+        if isinstance(servers := self._exchange.servers, QuietServers):
+            servers.quieten(user.account, patches)
 
         def build() -> None:
             self.replay = Replay(
                 node.venue,
-                lambda records, count, _: node.commit(records, count),
+                self._commit,
                 rows.start_ns,
                 self._backtest.cancels,
                 is_alone=False,
             )
             self.replay.feed(iter(rows.opening), rows.start_ns)
-            self.results = Results(user.account, self.replay.markets, rows.start_ns)
-            node.on_entry = self.results.take
-            self._at(rows.start_ns, self._feed)
-            self._at(rows.start_ns + self.results.step_ns, self._sample)
+            self.results = Results(user.account, self.replay.markets)
+            node.on_entry, self.replay.on_second = self._take, self.results.revalue
+            world.at(rows.start_ns, self._feed)
+            world.at(rows.start_ns, self._sample)
 
         world.servers.call_soon(build)
         await asyncio.sleep(max(0, rows.start_ns - world.time_ns()) / 1e9)
         return user.environment
 
-    def _at(self, time_ns: int, work: Callable[[], None]) -> None:
-        self._world.servers.call_later((time_ns - self._world.time_ns()) / 1e9, work)
+    def _commit(self, records: list[bytes], count: int, stamp_ns: int) -> None:
+        if stamp_ns > self._rows.start_ns:  # The first books are built before the start.
+            self._world.advance_to(stamp_ns)
+        self._node.commit(records, count)
+
+    def _take(self, venue: Venue) -> None:
+        if self.results.take(venue):
+            self.replay.is_noticed = True
 
     def _feed(self) -> None:
         if self.end_ns:
             return
+        world, now_ns = self._world, self._world.time_ns()
+        # Candles have the best prices at the end of each minute.
+        idle_ns = world.idle_until_ns(now_ns - now_ns % _MINUTE_NS + _MINUTE_NS)
+        self.replay.is_watched = self._exchange.servers.watched()
         try:
-            next_ns = self.replay.feed(self._rows.rest, self._world.time_ns())
+            with self._node.publishing_once():
+                next_ns = self.replay.feed(self._rows.rest, max(now_ns, idle_ns - 1))
         except Exception as error:  # noqa: BLE001 - `run_bot` raises it
             self.interruption, next_ns = error, 0
         if next_ns:
-            self._at(next_ns, self._feed)
+            world.at(next_ns, self._feed)
         else:
+            world.advance_to(self.replay.last_ns)
             self.finish()
 
     def _sample(self) -> None:
@@ -229,13 +257,13 @@ class _Run:
         self.results.sample(now_ns)
         with self._world.real_monotonic():
             self._progress(rows.start_ns, now_ns, rows.latest_ns)
-        self._at(now_ns + self.results.step_ns, self._sample)
+        self._world.at(now_ns + self.results.step_ns, self._sample)
 
     def finish(self) -> None:
         """Take the last sample. What the bot does while it ends does not count."""
         if not self.end_ns:
             self.end_ns = self._world.time_ns()
-            self.results.sample(self.end_ns)
+            self.results.finish(self.end_ns)
             self._node.on_entry = lambda _: None
             self.is_over.set_result(None)
 

@@ -39,6 +39,14 @@ class Scheduler:
         """Run `action` when `delay_ns` have passed."""
         self.at(self.now_ns + delay_ns, action)
 
+    def next_ns(self, is_void: Callable[[tuple[Any, ...]], bool]) -> int | None:
+        """Return the time of the next action. Those whose arguments are void are dropped."""
+        if self._due:
+            return self.now_ns
+        while self._later and is_void(self._later[0][3]):
+            heappop(self._later)
+        return self._later[0][0] if self._later else None
+
     def stop(self) -> None:
         """Stop time: `run_until` returns after the current action."""
         self.stopped = True

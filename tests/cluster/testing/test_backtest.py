@@ -22,6 +22,7 @@ from quorumbook.cluster.testing.backtest.replay import Cancels
 from quorumbook.cluster.testing.backtest.report import report_of
 from quorumbook.cluster.testing.backtest.report_page import page_of
 from quorumbook.cluster.testing.backtest.running import Backtest, replay_alone, run_bot
+from quorumbook.cluster.testing.world import World
 from quorumbook.node.domain import terms
 from quorumbook.node.domain.terms import Intent
 from tests.support.busy_days import busy_events
@@ -228,13 +229,139 @@ def test_failure_of_the_bot_is_in_the_report_as_text(tmp_path):
     assert "<script>" not in page_of(report)
 
 
-def test_exception_in_another_task_is_logged_and_the_bot_goes_on(tmp_path):
+def test_exception_in_another_task_is_a_warning_and_the_bot_goes_on(tmp_path):
     day = Day(tmp_path).change(0, "ask", 40, 30).change(3, "ask", 41, 30)
 
-    report = day.backtest(f"asyncio.create_task(asyncio.to_thread(int, 'x'))\n{BID}")
+    report = day.backtest(f"kept = asyncio.create_task(asyncio.to_thread(int, 'x'))\n{BID}")
 
-    assert fills_of(report) == [("0.4", "10", "taker")]
+    (warning,) = report.pop("warnings")
+    assert "not handled: 1. The first: ValueError" in warning
+    assert fills_of(report | {"warnings": []}) == [("0.4", "10", "taker")]
     assert "ValueError" in day.output.getvalue()
+
+
+def test_short_loss_in_a_long_day_is_the_largest_fall(tmp_path):
+    day = Day(tmp_path).change(0, "bid", 38, 4).change(0, "ask", 40, 30)
+    day.change(50_000, "bid", 8, 3).change(50_000, "bid", 38, -4).change(50_002, "bid", 38, 4)
+
+    report = day.change(80_000, "ask", 99, 5).backtest(BID)
+
+    assert (report["profit"], report["drawdown"]) == ("-0.1", "1.6")
+    # The others bid for only seven of the ten shares.
+    assert (report["markets"][0]["price"], report["profit_if_sold"]) == ("0.39", "-2.24")
+
+
+def test_sleep_between_two_runs_passes_recorded_time(tmp_path):
+    paths = write_rows(tmp_path / "days", DAY, Day(tmp_path).change(150, "bid", 40, 30).rows)
+    (bot := tmp_path / "bot.py").write_text(
+        "import asyncio, time\nbegan = time.perf_counter()\nwhile True:\n"
+        "  asyncio.run(asyncio.sleep(0))\n  print(round(time.perf_counter() - began))\n"
+        "  time.sleep(60)\n"
+    )
+
+    outcome = run_bot(Backtest(paths=paths), bot, [], output := io.StringIO())
+
+    assert (outcome.failure, output.getvalue().split()) == ("", ["0", "60", "120"])
+
+
+@pytest.mark.parametrize("second", [4.5, 5.5])
+def test_bot_can_take_what_it_took_live_a_little_earlier_or_later(tmp_path, second):
+    day = Day(tmp_path).change(0, "ask", 40, 30).trade(5, "ask", 40, 10).change(9, "bid", 1, 5)
+    fill = {"id": 0, "order": "1", "lots": 1_000, "is_maker": False, "time_ms": 0}
+    (own := tmp_path / "own.json").write_text(json.dumps({"orders": [], "fills": [fill]}))
+    body = f"""
+        await asyncio.sleep({second})
+        await client.place("Rain", "buy", "yes", "0.40", {10 if second < 5 else 30})
+        await asyncio.sleep(2)
+        print(sum(level.shares for level in (await client.book("Rain")).asks))
+    """
+
+    report = day.backtest(body, without=own)
+
+    assert (report["shares"], day.output.getvalue()) in {("10", "20\n"), ("30", "0\n")}
+
+
+READING_BOT = """
+import asyncio, os, time
+from quorumbook import WebClient
+
+def show(*values):
+    print(f"{time.time():.1f}", *values)
+
+async def follow(stream, describe):
+    async for one in stream:
+        show(describe(one))
+
+async def main():
+    async with WebClient(os.environ["QUORUMBOOK_URL"], os.environ["QUORUMBOOK_KEY"]) as client:
+        tasks = [
+            asyncio.create_task(follow(client.watch_book(2), lambda book: book.bids[:1])),
+            asyncio.create_task(follow(client.watch_account(), lambda one: one.sequence)),
+        ]
+        for number in range(4):
+            outcome = "yes" if number % 2 else "no"
+            await client.place(1, "buy", outcome, "0.48", 40, heartbeat=True)
+            await asyncio.sleep(14)
+            show((await client.book(3)).asks[:2])
+            show([one.ahead for one in await client.queue_positions(1)])
+            show([(one.time, one.shares) for one in await client.trades(4)])
+            show([(one.yes, one.no, one.average_price) for one in await client.positions()])
+            show([(one.time, one.shares) for one in await client.fills()])
+        show(await client.candles(5, "1m"), (await client.portfolio()).stake)
+
+asyncio.run(main())
+"""
+
+
+def test_quiet_exchange_shows_a_bot_what_one_with_every_timer_and_the_recorder_does(tmp_path):
+    (bot := tmp_path / "bot.py").write_text(READING_BOT)
+    paths, found = write_events(tmp_path / "days", busy_events(1_500, 70)), []
+    for is_quiet in (True, False):
+        backtest, output = Backtest(paths=paths, is_quiet=is_quiet), io.StringIO()
+        found.append((report_of(run_bot(backtest, bot, [], output)), output.getvalue()))
+
+    (report, printed), (full_report, full_printed) = found
+    assert printed.splitlines() == full_printed.splitlines()
+    assert report == full_report
+    assert len(fills_of(report)) > 2
+
+
+@pytest.mark.parametrize(("second", "count"), [(4_009, 1), (4_013, 0)])
+def test_heartbeats_keep_an_order_until_twelve_seconds_after_the_client_ends(
+    tmp_path, second, count
+):
+    day = Day(tmp_path).change(0, "bid", 30, 30).trade(second, "bid", 30, 10)
+
+    report = day.backtest(f"{BID[:-1]}, heartbeat=True)\nawait asyncio.sleep(4_000)")
+
+    assert len(fills_of(report)) == count
+
+
+def test_websocket_of_another_library_gets_its_heartbeats(tmp_path):
+    body = """
+        from websockets.asyncio.client import connect
+        await asyncio.sleep(5)
+        async with connect(url.replace("http", "ws") + "/v1/stream") as socket:
+            print(len([await asyncio.wait_for(socket.recv(), 2) for _ in range(5)]))
+    """
+    day = Day(tmp_path).change(20, "bid", 30, 30)
+
+    assert fills_of(day.backtest(body)) == []
+    assert day.output.getvalue() == "5\n"
+
+
+def test_quiet_hours_cost_few_callbacks(tmp_path, monkeypatch):
+    steps = []
+    monkeypatch.setattr(
+        World,
+        "close",
+        lambda own, close=World.close: [steps.append(own.scheduler.steps), close(own)],
+    )
+    day = Day(tmp_path).change(3 * 3_600, "bid", 30, 30)
+
+    day.backtest(f"{BID[:-1]}, heartbeat=True)\nasync for _ in client.watch_account(): pass")
+
+    assert steps[0] < 3 * 3 * 3_600  # With every timer, a second has more than 150.
 
 
 def test_ctrl_c_ends_the_backtest(tmp_path):
@@ -277,7 +404,7 @@ def test_command_writes_the_same_report_each_time(tmp_path):
     report = json.loads(result.stdout)
     assert report == json.loads((tmp_path / "first.json").read_text())
     assert report["fill_count"] == len(report["fills"]) > 0
-    assert (tmp_path / "first.html").read_text().count("<svg") == 4
+    assert (tmp_path / "first.html").read_text().count("<svg") == 5
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ import asyncio
 import contextvars
 import gc
 import runpy
+import socket
 import sys
 import time
 from datetime import UTC, datetime, timedelta
@@ -180,6 +181,19 @@ async def test_nothing_but_the_exchange_can_be_reached(exchange):
     for host in ("prices.invalid", "127.0.0.2"):
         with pytest.raises(OSError, match="only the test exchange"):
             await asyncio.open_connection(host, 80)
+
+
+async def test_blocking_call_reaches_no_server(exchange):
+    del exchange
+    refused = pytest.raises(OSError, match="only the test exchange")
+    with socket.create_server(("127.0.0.1", 0)) as server, refused:
+        await asyncio.to_thread(socket.create_connection, server.getsockname())
+
+
+async def test_blocking_sleep_is_refused(exchange):
+    del exchange
+    with pytest.raises(RuntimeError, match="await asyncio"):
+        await asyncio.to_thread(time.sleep, 60)
 
 
 async def test_blocking_client_is_refused(exchange):

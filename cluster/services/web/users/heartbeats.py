@@ -25,7 +25,7 @@ _SAME_MS: Final = 500
 """A heartbeat that follows another one this soon costs no work."""
 PROMISED_MS: Final = 10_000
 TIMEOUT_MS: Final = PROMISED_MS + _SAME_MS
-_DEADLINE_MS: Final = 12_000
+DEADLINE_MS: Final = 12_000
 """The end of the promised 10 to 12 seconds, which leaves the most time for a failover."""
 _CLOCKS_MS: Final = 2_000
 """How far the leader's clock may be from ours."""
@@ -70,7 +70,7 @@ class Heartbeats:
         if now_ms() < self._runs_until.get(key, 0):
             return
         try:
-            await self._set_deadline(key, account, EXPIRY_SECONDS * 1_000, unless_running=True)
+            await self.set_deadline(key, account, EXPIRY_SECONDS * 1_000, unless_running=True)
         except RejectedError as error:
             if error.code not in WITHOUT_APPROVAL:  # Each order gets that rejection itself.
                 raise
@@ -94,14 +94,15 @@ class Heartbeats:
         name = Heartbeats, self._shares.of_account(account)
         await self._commands.enter(name, 1, is_cancel=True)
         try:
-            reply = await self._set_deadline(key, account, _DEADLINE_MS)
+            reply = await self.set_deadline(key, account, DEADLINE_MS)
         finally:
             self._commands.leave(name, 1)
         return not reply.filled
 
-    async def _set_deadline(
+    async def set_deadline(
         self, key: str, account: int, timeout_ms: int, *, unless_running: bool = False
     ) -> Reply:
+        """Let a key's orders end after a time. Raises ClientError."""
         sent_at, orders = now_ms(), self._exchange.orders_in(slot_of(key))
         reply = await self._exchange.trade(
             lambda: orders.heartbeat(
@@ -109,5 +110,5 @@ class Heartbeats:
             )
         )
         # A heartbeat at another process can shorten a longer deadline.
-        self._runs_until[key] = min(reply.result // 10**6, sent_at + _DEADLINE_MS) - _CLOCKS_MS
+        self._runs_until[key] = min(reply.result // 10**6, sent_at + DEADLINE_MS) - _CLOCKS_MS
         return reply

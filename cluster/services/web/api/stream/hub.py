@@ -76,6 +76,10 @@ class Hub:
             known.hand_over(topic)
         return topic
 
+    def watched_markets(self) -> set[int]:
+        """Return the markets whose topics have followers. 0 stands for all."""
+        return {market for (_, market), topic in self._topics.items() if topic.followers}
+
     async def send_heartbeats(self) -> None:
         """Tell all connections every second that they are alive, and whether prices are."""
         async with asyncio.TaskGroup() as tasks:
