@@ -5,10 +5,10 @@ from typing import Final
 from quorumbook.client.history.database import open_database
 from quorumbook.client.history.source import update_source
 from quorumbook.cluster.services.history.binding import prepare_recording
-from quorumbook.cluster.services.history.writer import FEEDS, HistoryWriter
+from quorumbook.cluster.services.history.writer import HistoryWriter
 from quorumbook.config import clocks
 from quorumbook.node.protocol.event_routes import select_events
-from quorumbook.node.protocol.messages import EXECUTIONS
+from quorumbook.node.protocol.messages import EXECUTIONS, MARKET_DATA, VENUE
 
 _WAITING_BYTES: Final = 2 << 20
 
@@ -25,28 +25,35 @@ class LazyHistory:
         with self._database.transaction() as transaction:
             update_source(transaction, cluster_id=cluster_id)
         self._writer = HistoryWriter(self._database)
-        self._waiting: list[bytes] = []
-        self._bytes = self._index = self._written_index = 0
+        self._new: list[bytes] = []
+        self._market_data: list[bytes] = []
+        self._bytes = self._index = 0
 
     def take(self, index: int, events: bytes) -> None:
         """Keep the events of a log entry."""
         self._index = index
-        self._waiting.append(events)
+        self._new.append(events)
         self._bytes += len(events) + 64
         if self._bytes > _WAITING_BYTES:
             self.write()
 
-    def write(self) -> None:
-        """Bring the database up to date."""
-        if self._index == self._written_index:
-            return
-        events, self._written_index = b"".join(self._waiting), self._index
-        self._waiting, self._bytes = [], 0
+    def write(self, *, with_market_data: bool = True) -> None:
+        """Bring the database up to date. As with a recorder, market data may come later."""
+        events, self._new = b"".join(self._new), []
+        self._market_data.append(select_events(events, MARKET_DATA, 0, 0))
         frames = {
-            feed: select_events(events, feed, self.account if feed == EXECUTIONS else 0, 0)
-            for feed in FEEDS
+            VENUE: select_events(events, VENUE, 0, 0),
+            EXECUTIONS: select_events(events, EXECUTIONS, self.account, 0),
         }
-        self._writer.write(frames, dict.fromkeys(FEEDS, self._index), clocks.time_ns())
+        if with_market_data:
+            frames[MARKET_DATA], self._market_data = b"".join(self._market_data), []
+            self._bytes = 0
+            is_due = self._writer.positions[MARKET_DATA].complete_index < self._index
+        else:
+            is_due = any(frames.values())
+        if is_due:
+            confirmed_ns = clocks.time_ns() if with_market_data else 0
+            self._writer.write(frames, dict.fromkeys(frames, self._index), confirmed_ns)
 
     def close(self) -> None:
         """Close the database."""

@@ -51,9 +51,11 @@ class QuietServers(Servers):
         past = self.services.past
         ask = past.ask_if_recorded
 
-        def write_and_ask(*arguments: Any) -> Any:  # noqa: ANN401 - the same
-            self._history.write()
-            return ask(*arguments)
+        def write_and_ask(question: Callable[..., object], *arguments: Any) -> Any:  # noqa: ANN401 - the same
+            # Each list of positions asks for their costs, which need no market data.
+            is_for_costs = ".recorded_costs." in getattr(question, "__qualname__", "")
+            self._history.write(with_market_data=not is_for_costs)
+            return ask(question, *arguments)
 
         past.ask_if_recorded = write_and_ask  # type: ignore[method-assign, assignment]
 

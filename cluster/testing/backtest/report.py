@@ -22,7 +22,7 @@ _ASSUMPTIONS: Final = (
     "An order of the bot waits behind the size that its price has when it arrives.",
     (
         "A recorded trade takes up to its size and price, from the bot too. A recorded order "
-        "that crosses one of the bot trades with it."
+        "that crosses the bot's trades with it."
     ),
     (
         "Size that the bot takes stays away until others add more. Size that is left "
@@ -137,6 +137,7 @@ def _market(result: MarketResult) -> dict[str, Any]:
         "fills": result.fills,
         "shares": _shares(result.lots),
         "position": _shares(result.position),
+        "position_at_result": _shares(result.paid_position),
         "price": _text(result.value, PRICE_SCALE),
         "fees": _money(result.fees),
         "profit": _money(result.profit),

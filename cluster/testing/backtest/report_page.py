@@ -56,7 +56,7 @@ def page_of(report: Report) -> str:
         ),
         *(f'<p class="warning">{escape(text)}</p>' for text in [*failures, *report["warnings"]]),
         _figures(report),
-        _course(report, "profit", "Profit after fees", "USDC", _WIDE),
+        _course(report, "profit", "Profit after fees", f"USDC{_largest_result(report)}", _WIDE),
         _course(report, "position", "Position", "Shares of YES less shares of NO", _WIDE),
         _prices(report),
         '<div class="pair">',
@@ -105,6 +105,17 @@ def _figures(report: Report) -> str:
     ]
     cells = (f"<div><dt>{a}</dt><dd>{b}<small>{c}</small></dd></div>" for a, b, c in figures)
     return f"<dl>{''.join(cells)}</dl>"
+
+
+def _largest_result(report: Report) -> str:
+    """Explain the step that a market's result makes in the profit."""
+    paid = {Decimal(market["position_at_result"]): market for market in report["markets"]}
+    if not (held := max(paid, key=abs, default=0)):
+        return ""
+    return (
+        f". At the result of {escape(paid[held]['name'])}, the bot held {abs(held):,f} "
+        f"{'YES' if held > 0 else 'NO'}, and YES paid {paid[held]['price']}"
+    )
 
 
 def _section(title: str, note: str, picture: str, width: int) -> str:
@@ -156,6 +167,7 @@ def _markets(report: Report) -> str:
         ("Fills", "fills", _number),
         ("Shares", "shares", _number),
         ("Position", "position", _number),
+        ("Held at its result", "position_at_result", _number),
         ("Valued at", "price", _number),
     ]
     return _table(columns, sorted(report["markets"], key=lambda one: -Decimal(one["profit"])))

@@ -44,6 +44,8 @@ class MarketResult:
     """What the market has paid less what it has cost, as if each NO were a YES that is sold."""
     value: int = 0
     """The latest price at which the position counts."""
+    paid_position: int = 0
+    """What it held at the market's result."""
     selling_loss: int = 0
     """At the end: how much less than at `value` the others' orders would pay for the position."""
 
@@ -88,6 +90,7 @@ class Results:
             result.fees -= event.amount
         else:
             result.cash += result.position * event.price
+            result.paid_position += result.position
             result.position, result.value = 0, event.price
         self.profit += result.profit
         (self._held.add if result.position else self._held.discard)(event.market)

@@ -202,6 +202,7 @@ def test_profit_has_the_fee_and_the_result_or_the_middle_of_the_book(tmp_path, r
     assert (report["profit"], report["fees"]) == (profit, "0.048")
     assert report["markets"][0]["position"] == ("-10" if result is None else "0")
     assert report["markets"][0]["market"] == 7
+    assert ("Rain, the bot held 10 NO" in page_of(report)) == (result is not None)
 
 
 def test_bot_sees_the_recorded_time_and_can_clean_up_at_the_end(tmp_path):
@@ -300,7 +301,7 @@ async def main():
         ]
         for number in range(4):
             outcome = "yes" if number % 2 else "no"
-            await client.place(1, "buy", outcome, "0.48", 40, heartbeat=True)
+            await client.place(1, "buy", outcome, "0.52", 60, heartbeat=True)
             await asyncio.sleep(14)
             show((await client.book(3)).asks[:2])
             show([one.ahead for one in await client.queue_positions(1)])
@@ -321,7 +322,8 @@ def test_quiet_exchange_shows_a_bot_what_one_with_every_timer_and_the_recorder_d
         found.append((report_of(run_bot(backtest, bot, [], output)), output.getvalue()))
 
     (report, printed), (full_report, full_printed) = found
-    assert printed.splitlines() == full_printed.splitlines()
+    # Two streams can change places within microseconds. Each line begins with its time.
+    assert sorted(printed.splitlines()) == sorted(full_printed.splitlines())
     assert report == full_report
     assert len(fills_of(report)) > 2
 
