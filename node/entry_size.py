@@ -14,8 +14,8 @@ DOUBLING_NS: Final = 250_000_000
 LEAST_BYTES: Final = 4_096
 SNAPSHOT_BYTES: Final = 49_152
 """The size just after a large snapshot has begun, when each command may have to copy records."""
-MANY_PAGES: Final = 500
-"""To copy fewer, even of the widest, takes about `LONG_NS` at most."""
+MANY_PAGES: Final = 2_000
+"""To copy fewer takes about `LONG_NS` at most."""
 
 
 class EntrySize:
