@@ -16,7 +16,6 @@ from typing import Any, Final
 
 from quorumbook.cluster.runtime.output import failure
 from quorumbook.cluster.runtime.output.visible_text import visible, visible_json
-from quorumbook.config.json_text import encode_json
 
 CURRENCY_FILE: Final = "currency"
 """In a cluster's folder. It names the play money."""
@@ -34,6 +33,7 @@ def print_lines(*lines: str, err: bool = False) -> None:
 def print_json(content: Mapping[str, Any] | Sequence[Any]) -> None:
     """Print one JSON value on one line, with a text form of each number that jq may round."""
     from quorumbook.client.wide_numbers import with_text_forms  # Loads the client, which is slow.
+    from quorumbook.config.json_text import encode_json
 
     _write(visible_json(encode_json(with_text_forms(content))))
 

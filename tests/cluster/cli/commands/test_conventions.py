@@ -96,7 +96,7 @@ def test_top_level_help_imports_no_slow_modules() -> None:
         "import sys; from quorumbook.cluster.cli.app import app;"
         "app.main(['--help'], standalone_mode=False);"
         "ours = ['quorumbook.' + name for name in"
-        " ('node.engine', 'client', 'cluster.demo.load.flow')];"
+        " ('node.engine', 'client', 'config', 'cluster.demo.load.flow')];"
         "slow = ('rich', 'uvloop', *ours);"
         "print([name for name in slow if name in sys.modules])"
     )
