@@ -13,7 +13,7 @@ from quorumbook.node.engine.venue import Venue
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.storage.event_journal import EventJournal
 
-_EVENT_BYTES: Final = 32 << 20
+_EVENT_BYTES: Final = 8 << 20
 """Of past events. Its readers never lose their connections, so they are never far behind."""
 _IDLE_MS: Final = 1 << 50
 """In a backtest, the programs send no heartbeats."""

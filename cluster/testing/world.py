@@ -176,9 +176,7 @@ class World:
             for name in ("monotonic", "monotonic_ns", "perf_counter", "perf_counter_ns", "sleep"):
                 ending.enter_context(patch.object(time, name, getattr(self, name)))
             # A blocking call would read today's prices, or send real orders to another exchange.
-            for name in ("connect", "connect_ex"):
-                guarded = _only_local(getattr(socket.socket, name))
-                ending.enter_context(patch.object(socket.socket, name, guarded))
+            ending.callback(refuse_connections().close)
             processors = structlog.get_config()["processors"]
             structlog.configure(processors=[self._divert_log, *processors])
             ending.callback(structlog.configure, processors=processors)
@@ -291,6 +289,15 @@ class World:
 
 def _is_cancelled(arguments: tuple[object, ...]) -> bool:
     return bool(arguments) and isinstance(arguments[0], VirtualHandle) and not arguments[0].alive
+
+
+def refuse_connections() -> ExitStack:
+    """Let no socket of Python connect to a network, until the result is closed."""
+    ending = ExitStack()
+    for name in ("connect", "connect_ex"):
+        guarded = _only_local(getattr(socket.socket, name))
+        ending.enter_context(patch.object(socket.socket, name, guarded))
+    return ending
 
 
 def _only_local(connect: Callable[..., object]) -> Callable[..., object]:

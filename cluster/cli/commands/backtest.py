@@ -108,7 +108,7 @@ def command(  # noqa: PLR0913 - one for each option
         from quorumbook.client.history.day_files import day_paths
         from quorumbook.cluster.testing.backtest import running
         from quorumbook.cluster.testing.backtest.replay import Cancels
-        from quorumbook.cluster.testing.backtest.report import report_of, time_text
+        from quorumbook.cluster.testing.backtest.report import largest_result, report_of, time_text
         from quorumbook.cluster.testing.backtest.report_page import page_of
 
         def show(start_ns: int, now_ns: int, end_ns: int) -> None:
@@ -130,9 +130,15 @@ def command(  # noqa: PLR0913 - one for each option
         page = report.absolute()  # The bot may change the folder.
         with page.with_suffix(".log").open("w", encoding="utf-8", buffering=1) as output:
             found = report_of(running.run_bot(backtest, bot, arguments, output, show))
+        options = {name for one in click.get_current_context().command.params for name in one.opts}
+        found["warnings"] += [
+            f"{word} went to the bot. For the backtest, put it before {bot.name}."
+            for word in arguments
+            if word.startswith("--") and word.partition("=")[0] in options
+        ]
         page.write_text(page_of(found), "utf-8")
         page.with_suffix(".json").write_text(json.dumps(found, indent=1) + "\n", "utf-8")
-    return _with_bot(found, report)
+    return _with_bot(found, report, largest_result(found))
 
 
 def _recorded(found: dict[str, Any]) -> list[str]:
@@ -159,7 +165,7 @@ def _alone(found: dict[str, Any]) -> Result:
     )
 
 
-def _with_bot(found: dict[str, Any], report: Path) -> Result:
+def _with_bot(found: dict[str, Any], report: Path, result: str) -> Result:
     columns = ("name", "profit", "fees", "fills", "shares", "position")
     rows = [[market[name] for name in columns] for market in found["markets"]]
     failure, sold = found["failure"], found["profit_if_sold"]
@@ -169,6 +175,7 @@ def _with_bot(found: dict[str, Any], report: Path) -> Result:
         *([Table(("market", *columns[1:]), rows)] if len(rows) > 1 else []),
         f"profit: {found['profit']} USDC, after {found['fees']} of fees; fills: "
         f"{found['fill_count']:,}",
+        *([f"{result}."] if result else []),
         *([f"if the open positions were sold now: {sold} USDC"] if sold != found["profit"] else []),
         *([f"the bot has ended early: {failure}"] if failure else []),
         f"report: {report}, with {report.with_suffix('.json').name} and the bot's output in "

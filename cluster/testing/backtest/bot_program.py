@@ -1,6 +1,7 @@
 """Runs a bot's Python file, unchanged, on a test exchange."""
 
 import asyncio
+import atexit
 import os
 import runpy
 import sys
@@ -12,7 +13,10 @@ from threading import get_ident
 from typing import Any, NoReturn, TextIO
 from unittest.mock import patch
 
+from quorumbook.cluster.testing.world import refuse_connections
+
 Runner = Callable[[Coroutine[Any, Any, Any]], Any]
+_LAST_GUARDS: list[ExitStack] = []
 
 
 def run_program(
@@ -31,6 +35,8 @@ def run_program(
 
     thread, usual_sleep = get_ident(), time.sleep
     with ExitStack() as ending:
+        # The last handler runs first, so the bot's own cannot cancel or hedge on a real exchange.
+        ending.callback(atexit.register, lambda: _LAST_GUARDS.append(refuse_connections()))
         ending.enter_context(patch.object(time, "sleep", sleep))
         ending.enter_context(patch.dict(os.environ, variables))
         ending.enter_context(patch.object(sys, "argv", [str(file), *words]))

@@ -123,15 +123,24 @@ class OwnOrders:
         others: dict[_Level, int] = {}
         own_trades, kept = Counter[_Level](), Counter[_Level]()
         leaving = deque[tuple[int, _Level, int]]()
+
+        def leave(at_ns: int, level: _Level, gone: int) -> Row:
+            kept.subtract({level: gone})
+            if not kept[level]:
+                del kept[level]
+            if size := others.pop(level, gone) - gone:
+                others[level] = size
+            # As if it were traded: then it does not go twice if the bot has taken it.
+            return at_ns, 0, 0, level[0], DEPTH, *level[1:], size, -gone, gone * has_bot, 0, ""
+
         for row in rows:
             stamp_ns, _, _, market, kind, side, price, lots, change, traded, fill_id, _ = row
             while leaving and leaving[0][0] <= stamp_ns:
-                at_ns, level, gone = leaving.popleft()
-                kept -= Counter({level: gone})
-                if size := others.pop(level, gone) - gone:
-                    others[level] = size
-                # As if it were traded: then it does not go twice if the bot has taken it.
-                yield at_ns, 0, 0, level[0], DEPTH, *level[1:], size, -gone, gone * has_bot, 0, ""
+                yield leave(*leaving.popleft())
+            if kind == DEPTH and change > 0:  # The others must not trade with each other.
+                for one in [one for one in leaving if _crosses(one[1], market, side, price)]:
+                    leaving.remove(one)
+                    yield leave(stamp_ns, *one[1:])
             if kind == TRADE and (fill := self._fills.get(fill_id)) is not None:
                 level = market, "ask" if side == "bid" else "bid", price
                 own_trades[level] += lots
@@ -192,3 +201,8 @@ class OwnOrders:
     def _rest(self, level: _Level, resting: _Resting) -> None:
         self._resting[level][resting.order.id] = resting
         self.found += 1
+
+
+def _crosses(level: _Level, market: int, side: str, price: int) -> bool:
+    is_reached = price >= level[2] if side == "bid" else price <= level[2]
+    return level[0] == market and level[1] != side and is_reached

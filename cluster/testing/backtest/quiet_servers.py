@@ -65,8 +65,15 @@ class QuietServers(Servers):
         self._history.account = account
         self._world.servers.slowness = _SLOWNESS
         self._world.network.on_request = self._notice_other_socket
-        beating = Counter[str]()
+        beating, usual = Counter[str](), self.services.heartbeats.set_deadline
+
+        def set_deadline(key: str, own: int, timeout_ms: int, **options: bool) -> Any:  # noqa: ANN401 - only passed on
+            # A heartbeat that the bot sends by itself must not shorten that of its client.
+            long_ms = _LONG_DEADLINE_SECONDS * 1_000
+            return usual(key, own, long_ms if beating[key] else timeout_ms, **options)
+
         replaced: list[tuple[object, str, object]] = [
+            (self.services.heartbeats, "set_deadline", set_deadline),
             (Connection, "_schedule_beat", _nothing),
             (SilenceWatch, "start", _nothing),
             (LeaderWatch, "_start_looking", _nothing),

@@ -1,6 +1,8 @@
 """The report of a backtest as JSON values. Amounts are exact texts, as in the web API."""
 
+from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
+from decimal import Decimal
 from typing import Any, Final
 
 from quorumbook.client.event_types.private_events import OrderFilled
@@ -88,6 +90,17 @@ def report_of(outcome: Outcome) -> dict[str, Any]:
         "assumptions": [_CANCELS[backtest.cancels], *_ASSUMPTIONS],
         **_trading(outcome.results),
     }
+
+
+def largest_result(report: Mapping[str, Any]) -> str:
+    """Explain the largest step that a market's result makes in the profit; "" if there is none."""
+    paid = {Decimal(market["position_at_result"]): market for market in report["markets"]}
+    if not (held := max(paid, key=abs, default=Decimal(0))):
+        return ""
+    return (
+        f"At the result of {paid[held]['name']}, the bot held {abs(held):,f} "
+        f"{'YES' if held > 0 else 'NO'}, and YES paid {paid[held]['price']}"
+    )
 
 
 def _warnings(outcome: Outcome) -> list[str]:

@@ -26,8 +26,8 @@ class Chart:
         rough = max((max(values) - min(values)) / 4, least_step)
         unit = 10 ** floor(log10(rough))
         self._step: float = next(unit * one for one in (1, 2, 5, 10) if unit * one >= rough)
-        self._low = floor(round(min(values) / self._step, 6))
-        self._high = max(ceil(round(max(values) / self._step, 6)), self._low + 1)
+        self._low: int = floor(round(min(values) / self._step, 6))
+        self._high: int = max(ceil(round(max(values) / self._step, 6)), self._low + 1)
 
     def _x(self, time: float) -> float:
         return _LEFT + (self._width - _LEFT - _RIGHT) * (time - self._begin) / self._seconds

@@ -7,6 +7,7 @@ from decimal import Decimal
 from html import escape
 from typing import Any, Final
 
+from quorumbook.cluster.testing.backtest.report import largest_result
 from quorumbook.cluster.testing.backtest.report_charts import Chart, Point
 
 Report = Mapping[str, Any]
@@ -42,6 +43,7 @@ th:first-child, td:first-child { text-align: left; padding-left: 0 } th { font-w
 def page_of(report: Report) -> str:
     """Return the page for the report of a backtest with a bot."""
     title, recorded = escape(shlex.join(report["bot"])), report["recorded"]
+    result = largest_result(report)
     failures = [f"The bot has ended early: {report['failure']}"] if report["failure"] else []
     parts = [
         '<!doctype html><html lang="en"><meta charset="utf-8">',
@@ -56,7 +58,13 @@ def page_of(report: Report) -> str:
         ),
         *(f'<p class="warning">{escape(text)}</p>' for text in [*failures, *report["warnings"]]),
         _figures(report),
-        _course(report, "profit", "Profit after fees", f"USDC{_largest_result(report)}", _WIDE),
+        _course(
+            report,
+            "profit",
+            "Profit after fees",
+            escape(f"USDC. {result}" if result else "USDC"),
+            _WIDE,
+        ),
         _course(report, "position", "Position", "Shares of YES less shares of NO", _WIDE),
         _prices(report),
         '<div class="pair">',
@@ -105,17 +113,6 @@ def _figures(report: Report) -> str:
     ]
     cells = (f"<div><dt>{a}</dt><dd>{b}<small>{c}</small></dd></div>" for a, b, c in figures)
     return f"<dl>{''.join(cells)}</dl>"
-
-
-def _largest_result(report: Report) -> str:
-    """Explain the step that a market's result makes in the profit."""
-    paid = {Decimal(market["position_at_result"]): market for market in report["markets"]}
-    if not (held := max(paid, key=abs, default=0)):
-        return ""
-    return (
-        f". At the result of {escape(paid[held]['name'])}, the bot held {abs(held):,f} "
-        f"{'YES' if held > 0 else 'NO'}, and YES paid {paid[held]['price']}"
-    )
 
 
 def _section(title: str, note: str, picture: str, width: int) -> str:

@@ -14,6 +14,7 @@ from typing import Any, Final, TextIO
 from nacl.signing import SigningKey
 
 from quorumbook.client.history.day_files import read_batches, read_rows
+from quorumbook.cluster.runtime.output.failure import DeploymentError
 from quorumbook.cluster.testing.backtest.bot_program import run_program
 from quorumbook.cluster.testing.backtest.own_orders import OwnOrders
 from quorumbook.cluster.testing.backtest.quiet_servers import QuietServers
@@ -98,7 +99,11 @@ def _rows_of(backtest: Backtest, *, has_bot: bool) -> _Rows:
     own = None if backtest.without is None else OwnOrders(backtest.without)
     if own is not None:
         rows = own.left_out_of(rows, has_bot=has_bot)
-    start_ns, opening, rest = period(rows, backtest.since_ns, backtest.until_ns)
+    try:
+        start_ns, opening, rest = period(rows, backtest.since_ns, backtest.until_ns)
+    except DeploymentError as error:
+        first, last = (path.name[:10] for path in (backtest.paths[0], backtest.paths[-1]))
+        raise DeploymentError(f"{error}. The files have the days {first} to {last}") from None
     ends = (batch["stamp_ns"][-1].value for batch in read_batches(backtest.paths[-1:]))
     end_ns = max(start_ns, *ends, 0)
     return _Rows(start_ns, min(end_ns, backtest.until_ns or end_ns), opening, rest, own)

@@ -15,6 +15,7 @@ from quorumbook.node.domain.terms import AUCTION, CLOSED, OPEN, RESOLVED, UNCROS
 
 Row = tuple[Any, ...]
 """It has the fields of `DayRow`."""
+_TITLES_NAMED: Final = 5
 _ENDED: Final = frozenset({CLOSED, RESOLVED, VOIDED})
 
 
@@ -27,15 +28,19 @@ def find_markets(paths: Sequence[Path], named: Sequence[str]) -> set[int]:
 
     keys = {name: names_for(name) for name in named}
     found: dict[str, set[int]] = {name: set() for name in named}
+    titles: set[str] = set()
     for batch in read_batches(paths):
         texts = batch["terms"].filter(pc.not_equal(batch["terms"], ""))
         for terms in map(parse_terms, texts.to_pylist()):
+            if len(titles) < _TITLES_NAMED and terms.name:
+                titles.add(terms.name)
             own = {name_key(terms.name), name_key(terms.event_name)}
             for name, wanted in keys.items():
                 if name == str(terms.market) or own & wanted:
                     found[name].add(terms.market)
     for name in (name for name in named if not found[name]):
-        raise DeploymentError(f"the files have no market or event {name!r}")
+        some = ", ".join(map(repr, sorted(titles))) or "none"
+        raise DeploymentError(f"the files have no market or event {name!r}. Titles there: {some}")
     return set().union(*found.values())
 
 

@@ -21,12 +21,12 @@ class Scheduler:
         self.running: asyncio.AbstractEventLoop | None = None
         """The loop that asyncio treats as the running one, until another one runs."""
         self._asked = 0
-        self._due: deque[tuple[Callable[..., None], tuple[Any, ...]]] = deque()
+        self._due: deque[tuple[Callable[..., object], tuple[Any, ...]]] = deque()
         """Actions for the current time. They are half of all, and need no heap."""
-        self._later: list[tuple[int, int, Callable[..., None], tuple[Any, ...]]] = []
+        self._later: list[tuple[int, int, Callable[..., object], tuple[Any, ...]]] = []
 
     def at(
-        self, time_ns: int, action: Callable[..., None], arguments: tuple[Any, ...] = _NOTHING
+        self, time_ns: int, action: Callable[..., object], arguments: tuple[Any, ...] = _NOTHING
     ) -> None:
         """Run `action` at `time_ns`, or now when that is past."""
         if time_ns <= self.now_ns:

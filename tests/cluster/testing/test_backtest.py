@@ -282,6 +282,17 @@ def test_bot_can_take_what_it_took_live_a_little_earlier_or_later(tmp_path, seco
     assert (report["shares"], day.output.getvalue()) in {("10", "20\n"), ("30", "0\n")}
 
 
+def test_others_do_not_trade_with_what_the_bot_took_live(tmp_path):
+    day = Day(tmp_path).change(0, "ask", 40, 30).trade(5, "ask", 40, 30).change(5.3, "bid", 40, 20)
+    fill = {"id": 0, "order": "1", "lots": 3_000, "is_maker": False, "time_ms": 0}
+    (own := tmp_path / "own.json").write_text(json.dumps({"orders": [], "fills": [fill]}))
+    paths = write_rows(tmp_path / "days", DAY, day.change(9, "bid", 1, 5).rows)
+
+    outcome = replay_alone(Backtest(paths=paths, without=own))
+
+    assert (outcome.replayed_lots, outcome.replay.books_differing) == (0, 0)
+
+
 READING_BOT = """
 import asyncio, os, time
 from quorumbook import WebClient
@@ -334,7 +345,9 @@ def test_heartbeats_keep_an_order_until_twelve_seconds_after_the_client_ends(
 ):
     day = Day(tmp_path).change(0, "bid", 30, 30).trade(second, "bid", 30, 10)
 
-    report = day.backtest(f"{BID[:-1]}, heartbeat=True)\nawait asyncio.sleep(4_000)")
+    own_beat = 'await asyncio.sleep(9)\nawait client.request("POST", "/v1/heartbeats")'
+
+    report = day.backtest(f"{BID[:-1]}, heartbeat=True)\n{own_beat}\nawait asyncio.sleep(3_991)")
 
     assert len(fills_of(report)) == count
 
@@ -412,8 +425,11 @@ def test_command_writes_the_same_report_each_time(tmp_path):
 @pytest.mark.parametrize(
     ("words", "text"),
     [
-        (["--market", "Snow"], "no market or event 'Snow'"),
-        (["--since", "2031-01-01T00:00:00Z"], "nothing happens"),
+        (["--market", "Snow"], "no market or event 'Snow'. Titles there: 'Rain tomorrow'"),
+        (
+            ["--since", "2031-01-01T00:00:00Z"],
+            "takes orders. The files have the days 2030-01-01 to",
+        ),
         (["--days", GUIDES_BOT], "does not have the name of a day's file"),
         (["--without", GUIDES_BOT], "is not from export_account"),
         (["--report", "report.json"], "must end with .html"),
@@ -429,7 +445,8 @@ def test_command_names_a_mistake(words, text):
 def test_program_that_makes_its_own_loop_fails(tmp_path):
     (bot := tmp_path / "bot.py").write_text("import asyncio\nasyncio.new_event_loop()\n")
 
-    result = backtest_command("--report", tmp_path / "report.html", bot)
+    result = backtest_command("--report", tmp_path / "report.html", bot, "--latency=5")
 
     assert result.exit_code == 1
+    assert "--latency=5 went to the bot" in result.output
     assert "start the bot with asyncio.run" in result.output
