@@ -67,20 +67,25 @@ async def trade(
                     counts["fills"] += reply.filled > 0
 
 
-async def bet(data: Path, name: str, market: int, a_second: float, counts: Counter[str]) -> None:
-    """Send the leader what a web process sends for each bet: a preview, and a signed order."""
+async def bet(
+    data: Path, name: str, market: int, a_second: float, counts: Counter[str], *, previews: bool
+) -> None:
+    """Send the leader a signed order for each bet, and with `previews` a preview before it."""
     random = Random(name)
     terms: dict[str, Any] = {"shares": "19", "spend": usdc("10"), "time_in_force": TimeInForce.IOC}
 
     async def one_bet(intent: Intent) -> None:
         try:
-            await client.queries.preview(market, intent, "0.56", linearizable=False, **terms)
-            await client.orders.place(market, intent, "0.56", **terms)
+            if previews:
+                await client.queries.preview(market, intent, "0.56", linearizable=False, **terms)
+            # A web process learns the result of the delay from the account's stream.
+            await client.orders.place(market, intent, "0.56", wait=False, **terms)
             counts["bots' bets"] += 1
         except ClientError:
             counts["bot's order failed"] += 1
 
     async with Client.local(data, name) as client, asyncio.TaskGroup() as bets:
+        await client.queries.status(linearizable=True)  # Its queries now go to the leader.
         due = time.monotonic()
         while True:  # Users do not wait for each other, so their bets come at random times.
             due += random.expovariate(a_second)

@@ -1,9 +1,9 @@
 """The night of a final: thousands of logged-in pages on the exchange that a launch creates.
 
-`LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader and large. `ROUNDS=3`,
+`LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader, bets and large. `ROUNDS=3`,
 `PAGES=2000` and `LASTING=300`, the seconds of the steady load, size it. `AGAINST=COMMIT`
-interleaves the loads crowd and fills with that build's web process and recorder. It fails if a
-required goal is missed.
+interleaves the loads crowd, fills and leader with that build's web processes and recorder. It fails
+if a required goal is missed.
 """
 
 import gc
@@ -12,24 +12,27 @@ import resource
 import sys
 from collections.abc import Callable, Coroutine
 from functools import partial
+from itertools import product
 from typing import Any, Final
 
 import uvloop
 
 from tests.benchmarks.builds import THIS, Build, chosen_builds
-from tests.benchmarks.figures import Results, Runs, by_turns, report, setting
+from tests.benchmarks.figures import Figures, Results, Runs, by_turns, report, setting
 from tests.benchmarks.final import goals
 from tests.benchmarks.final.connections import running_proxy
 from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
-from tests.benchmarks.final.stage import Stage, staged
+from tests.benchmarks.final.stage import WEB_PROCESSES_MAX, Stage, staged
 from tests.support.reference.priorities import set_priorities
 
 PAGES: Final = setting("PAGES", 2_000)
 MANY_PAGES: Final = PAGES * 5 // 2
 _LASTING: Final = setting("LASTING", 300)
 _SHORT_SECONDS: Final = min(20, _LASTING)
-_BETS_OF_BOTS: Final = (40, 200, 1_000)
+_BETS_OF_BOTS: Final = (200, 1_000, 3_000)
 """A second."""
+_WEBS: Final = (1, 4, WEB_PROCESSES_MAX)
+_PAGES_OF_EACH: Final = 100
 _PROGRAMS: Final = ("web", "leader", "followers", "recorder", "database")
 
 
@@ -72,39 +75,67 @@ async def costs(stage: Stage) -> Results:
     """Measure what an open page and a bet add to each program, with one and two web processes."""
     found = Results()
     for webs, name in ((1, "one web process"), (2, "two web processes")):
-        async with night_on(stage, webs=webs) as night:
+        async with night_on(stage) as night:
+            await night.open_pages(0, webs)
             empty = await night.steady(_SHORT_SECONDS, 0, 0)
             await night.open_pages(PAGES)
             watching = await night.steady(_SHORT_SECONDS, 0, 0)
             betting = await night.steady(_SHORT_SECONDS, 2 * BETS, 0)
         figures = found[name] = {}
         for program in _PROGRAMS:
-            none, pages, bets = (
+            none, pages, both = (
                 one[f"{program}, % of a core"] for one in (empty, watching, betting)
             )
             figures[f"{program}: no pages, % of a core"] = none
             figures[f"{program}: a page, µs a second"] = (pages - none) * 1e4 / PAGES
-            figures[f"{program}: a bet, µs"] = (bets - pages) * 1e4 / (2 * BETS)
+            figures[f"{program}: a bet, µs"] = (both - pages) * 1e4 / (2 * BETS)
     return found
 
 
 async def leader(stage: Stage) -> Results:
+    """Measure what a further web process and 1,000 further pages cost the leader.
+
+    The pages' cost is small, so it is measured while nobody trades.
+    """
+    found, most = Results(), _WEBS[-1]
+    async with night_on(stage) as night:
+        for webs in _WEBS:
+            await night.open_pages(webs * _PAGES_OF_EACH, webs)
+            found[f"web processes: {webs}"] = await night.steady(_SHORT_SECONDS, BETS, 0)
+        await night.stop_makers()
+        few = await night.steady(_SHORT_SECONDS, 0, 0)
+        await night.open_pages(most * _PAGES_OF_EACH + PAGES, most)
+        many = await night.steady(_SHORT_SECONDS, 0, 0)
+    first, *_, last = found.values()
+    return found | {
+        "each further web process": _leaders_part(first, last, most - _WEBS[0]),
+        "1,000 further pages": _leaders_part(few, many, PAGES / 1_000),
+    }
+
+
+def _leaders_part(before: Figures, after: Figures, units: float) -> Figures:
+    names = [one for one in after if "leader's" in one or "its clients" in one]
+    return {name: (after[name] - before[name]) / units for name in names}
+
+
+async def bets(stage: Stage) -> Results:
     """Measure the leader at several rates: under load, bets share log entries and cost less."""
     async with night_on(stage) as night:
         found = {"no bets": await night.steady(_SHORT_SECONDS, 0, 0)}
-        for rate in _BETS_OF_BOTS:
-            found[f"{rate} bets a second"] = await night.bets_of_bots(_SHORT_SECONDS, rate)
+        for rate, previews in product(_BETS_OF_BOTS, (False, True)):
+            name = f"{rate} bets a second" + ", with previews" * previews
+            found[name] = await night.bets_of_bots(_SHORT_SECONDS, rate, previews=previews)
     return found
 
 
 Load = Callable[[Stage], Coroutine[Any, Any, Results]]
 LOADS: Final[dict[str, Load]] = {
-    one.__name__: one for one in (fills, crowd, proxy, costs, leader, large)
+    one.__name__: one for one in (fills, crowd, proxy, costs, leader, bets, large)
 }
 
 
 def measure(stage: Stage, load: Load, build: Build) -> Results:
-    """Start a build's web processes and recorder, and run one load."""
+    """Start a build's web process and recorder, and run one load."""
     print(f"{load.__name__}: {build.name}", file=sys.stderr)
     stage.exchange.restart(["web", "recorder"], build.python)
     set_priorities(stage.exchange)
@@ -127,9 +158,10 @@ def main() -> int:
     runs: Runs = {one.name: [] for one in builds}
     with staged() as stage:
         for load in map(LOADS.__getitem__, names):
-            stage.add_users(0 if load in {fills, leader} else PAGES)
-            rounds = 1 if load in {proxy, costs, leader} else setting("ROUNDS", 3)
-            compared = builds if load in {fills, crowd} else [THIS]
+            users = {fills: 0, bets: 0, leader: _WEBS[-1] * _PAGES_OF_EACH}
+            stage.add_users(users.get(load, PAGES))
+            rounds = 1 if load in {proxy, costs, bets} else setting("ROUNDS", 3)
+            compared = builds if load in {fills, crowd, leader} else [THIS]
             sides = {one.name: partial(measure, stage, load, one) for one in compared}
             for name, some in by_turns(sides, rounds).items():
                 runs[name] += some

@@ -17,7 +17,6 @@ from tests.benchmarks.final.pages import Crowd, Page
 from tests.benchmarks.final.stage import BETTORS, MAKERS, TAKERS, Stage
 from tests.benchmarks.final.traffic import DELAY_SECONDS, PATIENCE_SECONDS, Traffic
 from tests.benchmarks.process_usage import memory_mib
-from tests.benchmarks.real.timeline import read_metrics
 from tests.support.reference.exchange import ReferenceExchange
 
 Figures = dict[str, float]
@@ -61,13 +60,35 @@ def percentile_ms(seconds: Sequence[float], share: float) -> float:
 class Night:
     """The loads of one run. Each returns its figures."""
 
-    def __init__(self, stage: Stage, crowd: Crowd, webs: int, leader: int) -> None:
+    def __init__(self, stage: Stage, crowd: Crowd, leader: int, markets: list[int]) -> None:
         self._stage, self._exchange, self._crowd = stage, stage.exchange, crowd
-        self._ports, self._leader = stage.exchange.web_ports[:webs], leader
+        self._leader, self._markets = leader, markets
+        self._makers: list[asyncio.Task[None]] = []
 
-    async def open_pages(self, total: int) -> None:
-        """Open pages until there are so many. Their arrival is not measured."""
-        crowd, pages, ports = self._crowd, self._crowd.pages, self._ports
+    async def start_makers(self) -> None:
+        """Let the makers requote in all markets."""
+        crowd, data, each = self._crowd, self._exchange.data, REQUOTES / len(MAKERS)
+        self._makers = [
+            crowd.start(bots.requote(data, name, self._markets, each, crowd.counts))
+            for name in MAKERS
+        ]
+        await asyncio.sleep(2)
+
+    async def stop_makers(self) -> None:
+        """Leave their orders in the books."""
+        for task in self._makers:
+            task.cancel()
+        await asyncio.wait(self._makers)
+
+    async def open_pages(self, total: int, webs: int = 1) -> None:
+        """Open pages until there are so many. Their arrival is not measured.
+
+        If that takes more web processes than run, the new pages go to the new ones.
+        """
+        crowd, pages, ports = self._crowd, self._crowd.pages, self._stage.web_ports
+        if (running := len(ports)) < webs:
+            await asyncio.to_thread(self._stage.add_web_processes, webs)
+            ports = ports[running:] if pages else ports
         crowd.is_arriving, users = True, self._stage.users
         while (first := len(pages)) < total:
             numbers = range(first, min(first + 100, total))
@@ -136,11 +157,12 @@ class Night:
         cost = 1e6 * share * figures["seconds"] / fills
         return figures | {"fills a second": fills / seconds, "recording a fill, µs": cost}
 
-    async def bets_of_bots(self, seconds: float, a_second: float) -> Figures:
+    async def bets_of_bots(self, seconds: float, a_second: float, *, previews: bool) -> Figures:
         """Bet without web processes, which would fill the cores long before the leader does."""
         crowd, data, each = self._crowd, self._exchange.data, a_second / len(BETTORS)
+        market = crowd.traffic.markets[0]
         betting = [
-            crowd.start(bots.bet(data, name, crowd.traffic.markets[0], each, crowd.counts))
+            crowd.start(bots.bet(data, name, market, each, crowd.counts, previews=previews))
             for name in BETTORS
         ]
         await asyncio.sleep(3)  # They log in.
@@ -152,9 +174,6 @@ class Night:
             "bets a second": crowd.counts["bots' bets"] / figures["seconds"],
             "rejected": crowd.counts["bot's order failed"],
         }
-
-    def _log_index(self) -> float:
-        return read_metrics(self._exchange.address("node", self._leader + 1))["applied_index"]
 
     async def _until_recorded(self) -> None:
         async with self._exchange.operator() as client:
@@ -179,7 +198,7 @@ class Night:
             one.clear()
         for page in crowd.pages:
             page.answered, page.shown = {}, {}
-        first_entry = await asyncio.to_thread(self._log_index)
+        counted = await asyncio.to_thread(self._stage.leader_counts, self._leader)
         processor_seconds = partial(self._stage.processor_seconds, self._leader, crowd.proxy)
         began, used = time.monotonic(), processor_seconds()
         async with asyncio.TaskGroup() as taps:
@@ -193,8 +212,9 @@ class Night:
             figures["requotes that were not made, %"] = max(0, 100 - 100 * made)
             for task in tapping:
                 task.cancel()
-            entries = await asyncio.to_thread(self._log_index) - first_entry
-            figures["log entries a second"] = entries / seconds
+            counts = await asyncio.to_thread(self._stage.leader_counts, self._leader)
+            for name, total in counts.items():
+                figures[f"{name} a second"] = (total - counted[name]) / seconds
         await self._until_fills_are_shown()
         if bets:
             figures |= self._of_users()
@@ -239,9 +259,7 @@ class Night:
 
 
 @asynccontextmanager
-async def night_on(
-    stage: Stage, *, webs: int = 1, proxy: Proxy | None = None
-) -> AsyncIterator[Night]:
+async def night_on(stage: Stage, *, proxy: Proxy | None = None) -> AsyncIterator[Night]:
     """Open a match with three markets and a taker delay, and seven other markets with makers."""
     exchange = stage.exchange
     traffic, others = (
@@ -252,15 +270,13 @@ async def night_on(
     async with exchange.operator() as client:
         assert client.session.leader is not None
         leader = [port for _, port in exchange.nodes].index(client.session.leader.port)
+    night = Night(stage, crowd, leader, markets)
     try:
-        for name in MAKERS:
-            crowd.start(
-                bots.requote(exchange.data, name, markets, REQUOTES / len(MAKERS), crowd.counts)
-            )
-        await asyncio.sleep(2)
-        yield Night(stage, crowd, webs, leader)
+        await night.start_makers()
+        yield night
     finally:
         await crowd.close()
+        stage.end_web_processes()
     async with exchange.operator() as client:  # So that each run begins without positions.
         left = await client.queries.markets(archived=False)
     await asyncio.gather(

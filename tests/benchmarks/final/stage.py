@@ -1,11 +1,12 @@
 """The reference exchange with makers, and with users who have deposited and logged in."""
 
 import asyncio
+import shutil
 import sys
 import time
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -15,10 +16,20 @@ import uvloop
 from quorumbook import ClientTiming
 from quorumbook.client.approvals import DAY_NS, ApprovalTerms
 from quorumbook.client.wallet import KeyRegistry, Wallet
+from quorumbook.cluster.demo.rehearsal.processes import Process
+from quorumbook.cluster.operations.deploy.programs import WEB
+from quorumbook.cluster.operations.machines.server_settings import connections_for
+from quorumbook.cluster.operations.machines.units import unit_name
+from quorumbook.cluster.operations.releases.services import why_unready
+from quorumbook.config import Endpoint
 from tests.benchmarks.final.connections import Proxy
 from tests.benchmarks.process_usage import seconds_of, seconds_with_children
+from tests.benchmarks.real.timeline import read_metrics
+from tests.support.free_ports import free_ports
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
+from tests.support.reference.forking import fork_server
+from tests.support.reference.public_file import SERVER
 from tests.support.web import browser
 from tests.support.web.lean_client import Connection
 
@@ -29,9 +40,9 @@ BETTORS: Final = [f"bettor{number}" for number in range(20)]
 _DIFFERENCES: Final = Differences(
     limits={"rate_refill": 20_000, "rate_burst": 20_000},  # Two bots make 1,000 fills a second.
     waits={"challenge_seconds": 1},
-    web_processes=2,
     named_outcomes=False,
 )
+WEB_PROCESSES_MAX: Final = 16
 _AT_ONCE: Final = 8
 
 
@@ -46,7 +57,36 @@ class Stage:
     def __init__(self, exchange: ReferenceExchange) -> None:
         self.exchange = exchange
         self.users: list[browser.Browser] = []
+        self.web_ports = [*exchange.web_ports]
+        self._copies: list[Process] = []
+        self._ending = ExitStack()
         exchange.add_traders([*MAKERS, *TAKERS, *BETTORS], 10**13)
+
+    def add_web_processes(self, total: int) -> None:
+        """Start copies of the first web process, until so many run."""
+        machine, ports = self.exchange.machines[SERVER], self.web_ports
+        first = machine.data / "web-1"
+        settings = (first / "web.toml").read_text()
+        machine.forks = machine.forks or self._ending.enter_context(
+            closing(fork_server(machine.python))
+        )
+        for port in free_ports(total - len(ports)):
+            ports.append(port)
+            own = shutil.copytree(first, machine.data / f"web-{len(ports)}", dirs_exist_ok=True)
+            (own / "web.toml").write_text(settings.replace(f':{ports[0]}"', f':{port}"'))
+            machine.start([unit := unit_name(WEB, len(ports))])
+            self._copies.append(machine.processes.pop(unit))
+        self.exchange.wait(
+            lambda: [*filter(None, (why_unready(Endpoint(SERVER, n)) for n in ports))]
+        )
+
+    def end_web_processes(self) -> None:
+        """End all but the first."""
+        del self.web_ports[1:]
+        while self._copies:
+            self._copies.pop().kill()
+        self._ending.close()
+        self.exchange.machines[SERVER].forks = None
 
     def add_users(self, total: int) -> None:
         """Let new wallets deposit on the chain, approve the web process and log in."""
@@ -94,7 +134,9 @@ class Stage:
         main_thread = Path("/proc/{0}/task/{0}/schedstat".format(processes["node"][leader]))
         nodes = [*map(seconds_of, processes.pop("node"))]
         found = {
-            "web": sum(map(seconds_of, processes.pop("web"))),
+            "web": sum(
+                map(seconds_of, [*processes.pop("web"), *(one.pid for one in self._copies)])
+            ),
             "leader": nodes.pop(leader),
             "leader's event loop": int(main_thread.read_text().split()[0]) / 1e9,
             "followers": sum(nodes),
@@ -105,6 +147,21 @@ class Stage:
         }
         return Counter(found | ({"proxy": seconds_of(proxy.process)} if proxy else {}))
 
+    def leader_counts(self, leader: int) -> Counter[str]:
+        """Return what the leader has handled so far. That varies less than its time."""
+        metrics = read_metrics(self.exchange.address("node", leader + 1))
+        process = self.exchange.process("node", leader + 1).pid
+        lines = Path(f"/proc/{process}/task/{process}/io").read_text().splitlines()
+        calls = dict(one.split(": ") for one in lines)
+        found = {
+            "log entries": metrics["applied_index"],
+            "leader's reads": int(calls["syscr"]),
+            "leader's writes": int(calls["syscw"]),
+            "bytes from its clients": metrics["received_bytes_total"],
+            "bytes to its clients": metrics["sent_bytes_total"],
+        }
+        return Counter(found)
+
 
 @contextmanager
 def staged() -> Iterator[Stage]:
@@ -113,6 +170,10 @@ def staged() -> Iterator[Stage]:
         TemporaryDirectory(prefix="quorumbook-bench-") as folder,
         reference_exchange(Path(folder), _DIFFERENCES) as exchange,
     ):
+        database = exchange.postgresql
+        database.options += ["-N", str(connections_for(WEB_PROCESSES_MAX))]
+        database.kill()
+        database.start()
         yield Stage(exchange)
 
 
