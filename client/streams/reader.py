@@ -114,7 +114,7 @@ class Reader:
         """Feeds that wait for the connection."""
         self._others: list[Reader] = []
         """For the streams that do not fit on this connection."""
-        self._make_other = partial(
+        self.make_other: Callable[[], Reader] = partial(
             Reader,
             addresses,
             key,
@@ -126,6 +126,9 @@ class Reader:
             binding=self.binding,
             acknowledged_index=acknowledged_index,
         )
+        """Returns a new reader for them. A server replaces it to choose their nodes."""
+        self.keeps_streams = True
+        """False after `hand_over_streams`."""
         self._rounds = 0
         """Over all nodes, none of which had got as far as a stream that is to resume."""
         self._times_unknown = 0
@@ -351,13 +354,36 @@ class Reader:
 
     def with_room(self, stream: int) -> Reader:
         """Return the reader on which to follow one more stream: this one until it is full."""
-        if not stream or self._closing:
+        if self._closing or (self.keeps_streams and not stream):
             return self
-        for one in (self, *self._others):
+        for one in (self, *self._others) if self.keeps_streams else self._others:
             if len(one._followed) + one._joining < STREAMS_PER_CONNECTION:  # noqa: SLF001 - of the same class
                 return one
-        self._others.append(self._make_other())
+        self._others.append(self.make_other())
         return self._others[-1]
+
+    @property
+    def streams(self) -> int:
+        """How many streams this reader follows itself."""
+        return len(self._followed)
+
+    def hand_over_streams(self) -> None:
+        """Leave all streams to other readers, also future ones. They resume there without a gap."""
+        self.keeps_streams = False
+        for subscription in self._followed:
+            self.unsubscribe(subscription)
+            self.with_room(subscription.stream).adopt(subscription)
+
+    def adopt(self, subscription: Feed) -> None:
+        """Go on with a stream that another reader has followed so far."""
+        self._requests += 1
+        subscription.request = self._requests
+        subscription.change_reader(self)
+        self._followed.add(subscription)
+        if self._connection is None:
+            self.connect_soon()
+        else:
+            self._connection.write(subscription.request_frame())
 
     async def subscribe(self, feed: int, stream: int, *, with_depth: bool = False) -> Subscription:
         """Follow a stream from now on; return once the node has confirmed.

@@ -59,6 +59,10 @@ class StateFeed(StaysHere):
 
     # For the reader.
 
+    def change_reader(self, reader: FeedOwner[StateFeed]) -> None:
+        """Belong to another reader from now on."""
+        self.reader = reader
+
     async def confirmed(self) -> None:
         """Return once the node has said that it follows."""
         await self._confirmed

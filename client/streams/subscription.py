@@ -142,6 +142,10 @@ class Subscription(StaysHere):
 
     # For the reader.
 
+    def change_reader(self, reader: SubscriptionOwner[Subscription]) -> None:
+        """Belong to another reader from now on."""
+        self._reader = reader
+
     def request_frame(self) -> bytes:
         """Return the SUBSCRIBE that begins the stream, or resumes it where it stopped."""
         options = messages.WITH_DEPTH if self._with_depth else 0

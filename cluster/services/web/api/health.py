@@ -150,6 +150,10 @@ class WebMetrics(Collector):
         yield from counters(
             PREFIX, ("stream_queries", text, "role", self._services.followers.answers)
         )
+        text = "Streams of accounts, books and tickers that come from followers"
+        yield from gauges(
+            PREFIX, ("streams_on_followers", text, self._services.stream_nodes.on_followers)
+        )
 
     def _of_shares(self) -> Iterator[Metric]:
         services = self._services

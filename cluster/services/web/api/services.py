@@ -42,6 +42,7 @@ from quorumbook.cluster.services.web.exchange.venue.past import Past
 from quorumbook.cluster.services.web.exchange.venue.pauses import Pauses
 from quorumbook.cluster.services.web.exchange.venue.program_addresses import gas_payers
 from quorumbook.cluster.services.web.exchange.venue.queue_feed import follow_queues
+from quorumbook.cluster.services.web.exchange.venue.stream_nodes import StreamNodes
 from quorumbook.cluster.services.web.settings.web_settings import WebSettings, endpoint_of
 from quorumbook.cluster.services.web.transport.fairness.command_queue import CommandQueue
 from quorumbook.cluster.services.web.transport.fairness.connections import Connections
@@ -132,6 +133,12 @@ class Services:
         self.exchange: Final = Exchange(self._client, client)
         self.own_clock: Final = OwnClock(client.queries)
         self.followers: Final = Followers(self.nodes, client, self._reader_at)
+        self.stream_nodes: Final = StreamNodes(
+            self.nodes,
+            client,
+            self._reader_at,
+            lambda: self.counters.connections(),  # noqa: PLW0108 - it is set later
+        )
         self.owners: Final = Owners(self._reader(), clock, client)
         self.shares: Final = Shares(settings.rates, self.owners.last_address_of, clock)
         self.rates: Final = OwnerRates(client.queries, self.shares)
@@ -206,6 +213,7 @@ class Services:
             self.rewards,
             self.history_lag,
             self.own_clock,
+            self.stream_nodes,
         ):
             self.keep_running(part.run())
         if self.chain is not None:

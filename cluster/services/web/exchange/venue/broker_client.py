@@ -8,8 +8,11 @@ from nacl.signing import SigningKey
 from quorumbook.client import Client
 from quorumbook.client.streams.compared_fields import NAMES
 from quorumbook.client.streams.reader import Reader
+from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.known_nodes import KnownNodes
+from quorumbook.cluster.services.web.exchange.venue.stream_reader import StreamReader
 from quorumbook.cluster.services.web.transport.fairness.query_queue import QueryQueue
+from quorumbook.config import chance
 
 
 class BrokerClient(Client):
@@ -21,6 +24,7 @@ class BrokerClient(Client):
         """`on_refusal` counts a query that has waited too long."""
         super().__init__(nodes, key, tls=tls, two_nodes=NAMES)
         self._reader.turns = QueryQueue(on_refusal)
+        self._nodes, self._key, self._tls = nodes, key, tls
 
     @property
     def reader(self) -> Reader:
@@ -31,3 +35,19 @@ class BrokerClient(Client):
     def acknowledged_index(self) -> int:
         """The log index of the newest command that has its reply."""
         return self._waiters.log_index
+
+    def stream_reader(self) -> StreamReader:
+        """Return a new connection for streams. It logs in at its first use."""
+        return StreamReader(
+            self._newest_index,
+            self._nodes,
+            self._key,
+            timing=ClientTiming(),
+            random=chance.source(),
+            tls=self._tls,
+            leader_index=lambda: self.session.log_index,
+            binding=self.session.binding,
+        )
+
+    async def _newest_index(self) -> int:
+        return (await self.queries.status(linearizable=True)).log_index
