@@ -1,13 +1,14 @@
 """The night of a final: thousands of logged-in pages on the exchange that a launch creates.
 
-`LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader, bets and large. `ROUNDS=3`,
-`PAGES=2000` and `LASTING=300`, the seconds of the steady load, size it. `AGAINST=COMMIT`
-interleaves the loads crowd, fills and leader with that build's web processes and recorder. It fails
-if a required goal is missed.
+`LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader, viewers, bets and large.
+`ROUNDS=3`, `PAGES=2000` and `LASTING=300`, the seconds of the steady load, size it.
+`AGAINST=COMMIT` interleaves the loads crowd, fills, leader and viewers with that build's web
+processes and recorder. It fails if a required goal is missed.
 """
 
 import gc
 import os
+import re
 import resource
 import sys
 from collections.abc import Callable, Coroutine
@@ -17,6 +18,7 @@ from typing import Any, Final
 
 import uvloop
 
+from quorumbook.cluster.services.web.exchange.venue.stream_nodes import BUSY_CONNECTIONS
 from tests.benchmarks.builds import THIS, Build, chosen_builds
 from tests.benchmarks.figures import Figures, Results, Runs, by_turns, report, setting
 from tests.benchmarks.final import goals
@@ -32,7 +34,9 @@ _SHORT_SECONDS: Final = min(20, _LASTING)
 _BETS_OF_BOTS: Final = (200, 1_000, 3_000)
 """A second."""
 _WEBS: Final = (1, 4, WEB_PROCESSES_MAX)
-_PAGES_OF_EACH: Final = 100
+_PAGES_OF_EACH: Final = BUSY_CONNECTIONS
+_PAGES_OF_ONE_CONNECTION: Final = 990
+"""Version 0.9.0 follows further accounts at the first node, whether it leads or not."""
 _PROGRAMS: Final = ("web", "leader", "followers", "recorder", "database")
 
 
@@ -93,28 +97,30 @@ async def costs(stage: Stage) -> Results:
 
 
 async def leader(stage: Stage) -> Results:
-    """Measure what a further web process and 1,000 further pages cost the leader.
-
-    The pages' cost is small, so it is measured while nobody trades.
-    """
-    found, most = Results(), _WEBS[-1]
+    """Measure what a further web process costs the leader, with the same bets and requotes."""
+    found = Results()
     async with night_on(stage) as night:
         for webs in _WEBS:
             await night.open_pages(webs * _PAGES_OF_EACH, webs)
             found[f"web processes: {webs}"] = await night.steady(_SHORT_SECONDS, BETS, 0)
-        await night.stop_makers()
-        few = await night.steady(_SHORT_SECONDS, 0, 0)
-        await night.open_pages(most * _PAGES_OF_EACH + PAGES, most)
-        many = await night.steady(_SHORT_SECONDS, 0, 0)
     first, *_, last = found.values()
-    return found | {
-        "each further web process": _leaders_part(first, last, most - _WEBS[0]),
-        "1,000 further pages": _leaders_part(few, many, PAGES / 1_000),
-    }
+    return found | {"each further web process": _leaders_part(first, last, _WEBS[-1] - _WEBS[0])}
+
+
+async def viewers(stage: Stage) -> Results:
+    """Measure what 1,000 further pages cost the leader. That is little, so nobody trades."""
+    async with night_on(stage) as night:
+        await night.stop_makers()
+        await night.open_pages(_PAGES_OF_EACH)
+        few = await night.steady(_SHORT_SECONDS, 0, 0)
+        await night.open_pages(_PAGES_OF_ONE_CONNECTION)
+        many = await night.steady(_SHORT_SECONDS, 0, 0)
+    thousands = (_PAGES_OF_ONE_CONNECTION - _PAGES_OF_EACH) / 1_000
+    return {"1,000 further pages": _leaders_part(few, many, thousands)}
 
 
 def _leaders_part(before: Figures, after: Figures, units: float) -> Figures:
-    names = [one for one in after if "leader's" in one or "its clients" in one]
+    names = [one for one in after if re.search("leader's|its clients|followers", one)]
     return {name: (after[name] - before[name]) / units for name in names}
 
 
@@ -130,7 +136,7 @@ async def bets(stage: Stage) -> Results:
 
 Load = Callable[[Stage], Coroutine[Any, Any, Results]]
 LOADS: Final[dict[str, Load]] = {
-    one.__name__: one for one in (fills, crowd, proxy, costs, leader, bets, large)
+    one.__name__: one for one in (fills, crowd, proxy, costs, leader, viewers, bets, large)
 }
 
 
@@ -158,10 +164,10 @@ def main() -> int:
     runs: Runs = {one.name: [] for one in builds}
     with staged() as stage:
         for load in map(LOADS.__getitem__, names):
-            users = {fills: 0, bets: 0, leader: _WEBS[-1] * _PAGES_OF_EACH}
+            users = {fills: 0, bets: 0, leader: _WEBS[-1] * _PAGES_OF_EACH, viewers: 1_000}
             stage.add_users(users.get(load, PAGES))
             rounds = 1 if load in {proxy, costs, bets} else setting("ROUNDS", 3)
-            compared = builds if load in {fills, crowd, leader} else [THIS]
+            compared = builds if load in {fills, crowd, leader, viewers} else [THIS]
             sides = {one.name: partial(measure, stage, load, one) for one in compared}
             for name, some in by_turns(sides, rounds).items():
                 runs[name] += some
