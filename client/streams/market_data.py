@@ -176,7 +176,7 @@ class MarketData:
     ) -> Subscription:
         if after is not None and not stream:
             raise ArgumentError("after", after, "None where all streams are followed together")
-        reader = self._reader.with_room(stream)
+        reader = self._reader.with_room(feed, stream)
         return await reader.follow(
             Subscription(reader, feed, stream, last_sequence=after, partial=partial)
         )
@@ -197,11 +197,11 @@ class MarketData:
         You always get the newest values. A slow program skips the older ones.
         """
         market = await self._reader.names.market(market)
-        reader = self._reader.with_room(market)
+        reader = self._reader.with_room(messages.TICKERS, market)
         return await reader.follow(TickerFeed(reader, market))
 
     async def orders(self, market: MarketId) -> OrderFeed:
         """Follow every order in a market's book, in order of priority, without the accounts."""
         market = await self._reader.names.market(market)
-        reader = self._reader.with_room(market)
+        reader = self._reader.with_room(messages.ORDERS, market)
         return await reader.follow(OrderFeed(reader, market))

@@ -50,6 +50,7 @@ STREAMS_PER_CONNECTION = 1_000
 _RETRIED_ELSEWHERE = frozenset({refusals.NOT_LEADER, refusals.NOT_YET_APPLIED})
 QUERIES_AT_ONCE = messages.MAX_QUERIES - 2
 """A node counts pings as queries, and each of two watches may have sent one."""
+_PUBLIC_FEEDS = frozenset({messages.MARKET_DATA, messages.TICKERS, messages.ORDERS})
 _SLOW_SECONDS = 0.25
 
 
@@ -127,8 +128,8 @@ class Reader:
             acknowledged_index=acknowledged_index,
         )
         """Returns a new reader for them. A server replaces it to choose their nodes."""
-        self.keeps_streams = True
-        """False after `hand_over_streams`."""
+        self._public: Reader | None = None
+        """For books and tickers, after `hand_over_public_streams`."""
         self._rounds = 0
         """Over all nodes, none of which had got as far as a stream that is to resume."""
         self._times_unknown = 0
@@ -193,6 +194,9 @@ class Reader:
         self._answers.drop()
         while self._others:
             await self._others.pop().close()
+        if self._public is not None:
+            public, self._public = self._public, None
+            await public.close()
 
     async def _connect(self) -> Connection:
         rounds, self._rounds = self._rounds, 0
@@ -352,27 +356,34 @@ class Reader:
 
     # Subscriptions.
 
-    def with_room(self, stream: int) -> Reader:
+    def with_room(self, feed: int, stream: int) -> Reader:
         """Return the reader on which to follow one more stream: this one until it is full."""
-        if self._closing or (self.keeps_streams and not stream):
+        if self._public is not None and feed in _PUBLIC_FEEDS:
+            return self._public.with_room(feed, stream)
+        if not stream or self._closing:
             return self
-        for one in (self, *self._others) if self.keeps_streams else self._others:
+        for one in (self, *self._others):
             if len(one._followed) + one._joining < STREAMS_PER_CONNECTION:  # noqa: SLF001 - of the same class
                 return one
         self._others.append(self.make_other())
         return self._others[-1]
 
     @property
-    def streams(self) -> int:
-        """How many streams this reader follows itself."""
-        return len(self._followed)
+    def public_streams(self) -> int:
+        """How many streams of books and tickers this reader follows itself."""
+        return sum(one.feed in _PUBLIC_FEEDS for one in self._followed)
 
-    def hand_over_streams(self) -> None:
-        """Leave all streams to other readers, also future ones. They resume there without a gap."""
-        self.keeps_streams = False
-        for subscription in self._followed:
-            self.unsubscribe(subscription)
-            self.with_room(subscription.stream).adopt(subscription)
+    def hand_over_public_streams(self, successor: Reader) -> None:
+        """Leave books and tickers to another reader, also future ones. They resume without a gap.
+
+        This reader closes the other one, but its queries do not wait for that one's events.
+        """
+        self._public = successor
+        for reader in (self, *self._others):
+            for one in reader._followed:  # noqa: SLF001 - of the same class
+                if one.feed in _PUBLIC_FEEDS:
+                    reader.unsubscribe(one)
+                    successor.with_room(one.feed, one.stream).adopt(one)
 
     def adopt(self, subscription: Feed) -> None:
         """Go on with a stream that another reader has followed so far."""
@@ -390,7 +401,7 @@ class Reader:
 
         Raises SubscriptionRefusedError, NotConnectedError.
         """
-        reader = self.with_room(stream)
+        reader = self.with_room(feed, stream)
         return await reader.follow(Subscription(reader, feed, stream, with_depth=with_depth))
 
     async def follow[Followed: Feed](self, subscription: Followed) -> Followed:

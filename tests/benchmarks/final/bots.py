@@ -86,6 +86,7 @@ async def bet(
 
     async with Client.local(data, name) as client, asyncio.TaskGroup() as bets:
         await client.queries.status(linearizable=True)  # Its queries now go to the leader.
+        counts["bots that bet"] += 1
         due = time.monotonic()
         while True:  # Users do not wait for each other, so their bets come at random times.
             due += random.expovariate(a_second)

@@ -80,9 +80,9 @@ async def costs(stage: Stage) -> Results:
     found = Results()
     for webs, name in ((1, "one web process"), (2, "two web processes")):
         async with night_on(stage) as night:
-            await night.open_pages(0, webs)
+            await night.open_pages(webs * _PAGES_OF_EACH, webs)
             empty = await night.steady(_SHORT_SECONDS, 0, 0)
-            await night.open_pages(PAGES)
+            await night.open_pages(webs * _PAGES_OF_EACH + PAGES)
             watching = await night.steady(_SHORT_SECONDS, 0, 0)
             betting = await night.steady(_SHORT_SECONDS, 2 * BETS, 0)
         figures = found[name] = {}
@@ -90,7 +90,7 @@ async def costs(stage: Stage) -> Results:
             none, pages, both = (
                 one[f"{program}, % of a core"] for one in (empty, watching, betting)
             )
-            figures[f"{program}: no pages, % of a core"] = none
+            figures[f"{program}: few pages, % of a core"] = none
             figures[f"{program}: a page, µs a second"] = (pages - none) * 1e4 / PAGES
             figures[f"{program}: a bet, µs"] = (both - pages) * 1e4 / (2 * BETS)
     return found

@@ -11,13 +11,17 @@ from typing import Any, Final
 from quorumbook import Intent, MarketState, NewOrder
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
+from quorumbook.cluster.services.web.exchange.venue.stream_nodes import TRY_SECONDS
+from quorumbook.config import Endpoint
 from tests.benchmarks.final import bots
 from tests.benchmarks.final.connections import Proxy
 from tests.benchmarks.final.pages import Crowd, Page
 from tests.benchmarks.final.stage import BETTORS, MAKERS, TAKERS, Stage
 from tests.benchmarks.final.traffic import DELAY_SECONDS, PATIENCE_SECONDS, Traffic
 from tests.benchmarks.process_usage import memory_mib
+from tests.benchmarks.real.timeline import read_metrics
 from tests.support.reference.exchange import ReferenceExchange
+from tests.support.reference.public_file import SERVER
 
 Figures = dict[str, float]
 REQUOTES: Final = 200
@@ -96,7 +100,7 @@ class Night:
             await asyncio.gather(*(one.open() for one in pages[first:]))
             await _until(lambda: all(one.sequence is not None for one in crowd.pages[-100:]), 5)
         crowd.is_arriving = False
-        await asyncio.sleep(2)
+        await asyncio.sleep(TRY_SECONDS + 2)  # The streams of a busy process move.
 
     async def steady(self, seconds: float, bets: float = BETS, cancels: float = CANCELS) -> Figures:
         """Let the pages bet and cancel at a fixed rate."""
@@ -165,7 +169,8 @@ class Night:
             crowd.start(bots.bet(data, name, market, each, crowd.counts, previews=previews))
             for name in BETTORS
         ]
-        await asyncio.sleep(3)  # They log in.
+        await _until(lambda: crowd.counts["bots that bet"] == len(BETTORS), 60)
+        await asyncio.sleep(DELAY_SECONDS)  # The first bets reach the book.
         async with self._measuring(0, 0) as figures:
             await asyncio.sleep(seconds)
         for task in betting:
@@ -174,6 +179,10 @@ class Night:
             "bets a second": crowd.counts["bots' bets"] / figures["seconds"],
             "rejected": crowd.counts["bot's order failed"],
         }
+
+    def _at_followers(self) -> int:
+        metrics = [read_metrics(Endpoint(SERVER, one)) for one in self._stage.web_ports]
+        return sum(one.get("web_streams_on_followers", 0) > 0 for one in metrics)
 
     async def _until_recorded(self) -> None:
         async with self._exchange.operator() as client:
@@ -215,6 +224,7 @@ class Night:
             counts = await asyncio.to_thread(self._stage.leader_counts, self._leader)
             for name, total in counts.items():
                 figures[f"{name} a second"] = (total - counted[name]) / seconds
+        figures["web processes at followers"] = await asyncio.to_thread(self._at_followers)
         await self._until_fills_are_shown()
         if bets:
             figures |= self._of_users()

@@ -150,10 +150,12 @@ class WebMetrics(Collector):
         yield from counters(
             PREFIX, ("stream_queries", text, "role", self._services.followers.answers)
         )
-        text = "Streams of accounts, books and tickers that come from followers"
+        text = "Streams of books and tickers that come from followers"
         yield from gauges(
             PREFIX, ("streams_on_followers", text, self._services.stream_nodes.on_followers)
         )
+        text = "How often such streams have left a follower that lagged"
+        yield from counters(PREFIX, ("stream_returns", text, self._services.stream_nodes.returns))
 
     def _of_shares(self) -> Iterator[Metric]:
         services = self._services

@@ -33,7 +33,7 @@ from quorumbook.cluster.services.web.exchange.venue.forwarded_login import Waiti
 from quorumbook.cluster.services.web.exchange.venue.history_lag import HistoryLag
 from quorumbook.cluster.services.web.exchange.venue.history_threads import HistoryThreads, asker
 from quorumbook.cluster.services.web.exchange.venue.kept_feeds import KeptFeeds
-from quorumbook.cluster.services.web.exchange.venue.market_feed import follow_market
+from quorumbook.cluster.services.web.exchange.venue.market_feed import MarketFeed, follow_market
 from quorumbook.cluster.services.web.exchange.venue.markets import Markets
 from quorumbook.cluster.services.web.exchange.venue.own_clock import OwnClock
 from quorumbook.cluster.services.web.exchange.venue.owners import Owners
@@ -306,6 +306,13 @@ class Services:
         with suppress(ClientError, Problem):
             return await self.account_feeds.of(account)
         return None
+
+    async def current_book(self, market: int) -> MarketFeed:
+        """Return a market's feed with the caller's own orders. Raises ClientError, Problem."""
+        feed = await self.market_feeds.of(market)
+        if self.stream_nodes.has_moved:
+            await feed.catch_up()
+        return feed
 
     async def vault(self) -> VaultRecord | None:
         """Return the vault that the exchange is bound to, as of a moment ago; None without one."""

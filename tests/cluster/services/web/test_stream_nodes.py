@@ -1,11 +1,10 @@
-"""A busy web process takes its streams from a follower, and from the leader if that one fails.
+"""A busy web process takes books and tickers from a follower, for as long as that keeps up.
 
 The nodes and the process's client are the real ones, in the simulator's time.
 """
 
 import asyncio
 from collections.abc import Callable, Iterator
-from contextlib import closing
 from random import Random
 from typing import Any
 
@@ -18,8 +17,10 @@ from quorumbook.client.streams import reader as readers
 from quorumbook.client.streams.two_nodes import OneNodeReader
 from quorumbook.client.timing import ClientTiming
 from quorumbook.client.transport.known_nodes import KnownNodes
-from quorumbook.cluster.services.web.exchange.venue.account_feed import FRESH_SECONDS
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
+from quorumbook.cluster.services.web.exchange.venue.exchange import Exchange
+from quorumbook.cluster.services.web.exchange.venue.market_feed import MarketFeed
+from quorumbook.cluster.services.web.exchange.venue.markets import LIVE_SECONDS
 from quorumbook.cluster.services.web.exchange.venue.stream_nodes import (
     BUSY_CONNECTIONS,
     REST_SECONDS,
@@ -34,22 +35,22 @@ from tests.client.transport.test_leader_watch import QuietCluster
 
 pytestmark = pytest.mark.integration
 WEB = "10.0.1.98"
-STREAMS = 3
-"""The tickers, a book and an account."""
+STREAMS = 2
+"""The tickers and a book. The account's stream stays with the leader."""
 MOVE_SECONDS = TRY_SECONDS + 0.5
 
 
 class Site(QuietCluster):
-    """A web process follows an account, while another client places ten orders a second for it."""
+    """A web process follows a market, in which another client places ten orders a second."""
 
     def __init__(self) -> None:
         super().__init__(3)
         self.web_loop = self.begin_process(WEB, "the web process")
         self.connections = self.orders = self.accounts = 0
-        self.placed_at: dict[int, float] = {}
+        self.placed_at: list[float] = []
         self.events: list[Any] = []
         self.longest_wait = 0.0
-        """From an order's reply to its event in the web process."""
+        """From an order to its change of the book in the web process."""
         self.is_trading = True
         self.finish_work(self._open_market)
         self.in_web(self._follow)
@@ -79,8 +80,8 @@ class Site(QuietCluster):
         while self.is_trading:
             self.orders += 1
             order = 1, Intent.BUY_YES, PRICE_SCALE // 2, 1_000
+            self.placed_at.append(self.now_ms)
             reply = await self.client.orders.place(*order, account=1)
-            self.placed_at[reply.result] = self.now_ms
             await self.client.orders.cancel(1, order_id=reply.result, account=1)
             await asyncio.sleep(0.1)
         await self.client.orders.place(1, Intent.BUY_YES, 4_000, 1_000, account=1)
@@ -99,19 +100,16 @@ class Site(QuietCluster):
         await web.queries.status(linearizable=True)
         self.tickers, self.book = await web.market_data.tickers(), await web.market_data.book(1)
         self.executions = await web.market_data.executions(1)
-        self.first_sequence = self.executions.last_sequence + 1
-        for work in (self.stream_nodes.run(), self._take_events(), self._take_depth()):
+        self.first_sequence = self.book.book.sequence + 1
+        for work in (self.stream_nodes.run(), self._take_depth()):
             self.keep_running(self.web_loop, work, "the web process")
 
-    async def _take_events(self) -> None:
-        async for event in self.executions:
-            self.events.append(event)
-            placed_at = self.placed_at.get(event.order_id, self.now_ms)
-            self.longest_wait = max(self.longest_wait, (self.now_ms - placed_at) / 1_000)
-
     async def _take_depth(self) -> None:
-        async for _ in self.book.updates():
-            pass
+        async for event in self.book.updates():
+            self.events.append(event)
+            if event.lots and self.is_trading:
+                waited_ms = self.now_ms - self.placed_at[len(self.events) // 2]
+                self.longest_wait = max(self.longest_wait, waited_ms / 1_000)
 
     def become_busy(self) -> Host:
         """Return the follower to which the streams have gone."""
@@ -122,7 +120,7 @@ class Site(QuietCluster):
 
     @property
     def stream_host(self) -> Host:
-        return self.hosts[self.executions._reader.node]
+        return self.hosts[self.tickers.reader.node]
 
     def streams_at(self, host: Host) -> int:
         feeds = host.node.gateway._services.feeds
@@ -155,9 +153,9 @@ def site() -> Iterator[Site]:
 
 def test_streams_leave_the_leader_without_a_gap_once_the_process_is_busy(site: Site) -> None:
     site.run(MOVE_SECONDS)
-    assert site.streams_at(site.leader) == STREAMS
+    assert site.streams_at(site.leader) == STREAMS + 1
     follower = site.become_busy()
-    assert (site.streams_at(site.leader), site.streams_at(follower)) == (0, STREAMS)
+    assert (site.streams_at(site.leader), site.streams_at(follower)) == (1, STREAMS)
     site.run(5.0)
     assert site.stream_host is follower
     assert site.longest_wait < 0.1
@@ -177,14 +175,14 @@ FAULTS: dict[str, Callable[[Site, Host], object]] = {
 
 
 @pytest.mark.parametrize("fault", FAULTS)
-def test_streams_leave_a_failing_follower_while_they_still_count_as_fresh(
+def test_streams_leave_a_failing_follower_while_they_still_count_as_live(
     site: Site, fault: str
 ) -> None:
     follower = site.become_busy()
     FAULTS[fault](site, follower)
-    site.run(3 * MOVE_SECONDS)
+    site.run(4 * MOVE_SECONDS)
     assert site.stream_host not in {follower, site.leader}
-    assert site.longest_wait < FRESH_SECONDS
+    assert site.longest_wait < LIVE_SECONDS - 1
     site.check_nothing_is_missing()
 
 
@@ -194,7 +192,7 @@ def test_streams_stay_with_the_leader_until_a_follower_is_reachable(site: Site) 
             site.disturb(host, WEB, CUT)
     site.connections = BUSY_CONNECTIONS
     site.run(15.0)
-    assert site.streams_at(site.leader) == STREAMS
+    assert site.streams_at(site.leader) == STREAMS + 1
     assert site.longest_wait < 0.1
     site.network.heal()
     site.run(REST_SECONDS)
@@ -206,21 +204,37 @@ def test_streams_leave_a_follower_that_becomes_the_leader(site: Site) -> None:
     follower = site.become_busy()
     site.leader.loop.call_soon(site.leader.node.replica.transfer_leadership, follower.number)
     site.run(2 * MOVE_SECONDS)
-    assert (site.leading, site.streams_at(follower)) == ([follower], 0)
+    assert (site.leading, site.stream_nodes.on_followers) == ([follower], STREAMS)
     site.check_nothing_is_missing()
 
 
-def test_new_stream_begins_after_what_another_process_has_written(site: Site) -> None:
-    follower = site.become_busy()
+def test_book_has_the_writes_of_another_process_although_its_follower_lags(site: Site) -> None:
+    follower, feeds = site.become_busy(), []
     site.disturb(site.leader, follower.address, LinkFault(slow_ns=200_000_000))
-    site.finish_work(site.open_account)
+
+    async def open_market() -> None:
+        await site.client.admin.create_market(1, "snow")
+        await site.client.admin.open_market(2)
 
     async def follow() -> None:
-        with closing(await site.web.market_data.executions(2)) as stream:
-            assert (stream.last_sequence, stream._reader.node) == (1, follower.number)
+        exchange = Exchange(lambda: site.web)
+        feeds.append(MarketFeed(exchange, None, None, await site.web.market_data.book(2)))
 
+    site.finish_work(open_market)
     site.in_web(follow)
-    assert site.executions._reader.reconnections == 0
+    site.finish_work(lambda: site.client.orders.place(2, Intent.BUY_YES, 4_000, 1_000, account=1))
+    assert not feeds[0].bids
+    site.in_web(feeds[0].catch_up)
+    assert (feeds[0].bids, site.stream_host) == ({4_000: 1_000}, follower)
+
+
+def test_streams_leave_a_follower_without_a_leader_although_nobody_trades(site: Site) -> None:
+    follower = site.become_busy()
+    site.check_nothing_is_missing()
+    for other in site.hosts.values():
+        site.disturb(other, follower.address, CUT)
+    site.run(4 * MOVE_SECONDS)
+    assert site.stream_host not in {follower, site.leader}
 
 
 def test_queries_see_the_writes_of_another_process_while_the_streams_lag(site: Site) -> None:
@@ -243,5 +257,5 @@ def test_streams_that_need_several_connections_all_leave_the_leader(
     follower = site.become_busy()
     follower.loop.pause()
     site.run(3 * MOVE_SECONDS)
-    assert (site.stream_nodes.on_followers, site.streams_at(site.leader)) == (STREAMS, 0)
+    assert (site.stream_nodes.on_followers, site.streams_at(site.leader)) == (STREAMS, 1)
     site.check_nothing_is_missing()

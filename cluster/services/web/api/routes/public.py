@@ -423,7 +423,7 @@ async def get_market(call: Call) -> MarketView:
 @operations.get("/v1/markets/{market}/book", for_play_money=True, cache=Cache(for_trading=True))
 async def get_book(call: Call, query: DepthQuery) -> Book:
     """Get an order book, in YES prices."""
-    feed = await call.services.market_feeds.of(await _market(call))
+    feed = await call.services.current_book(await _market(call))
     return feed.book(query.depth)
 
 
@@ -435,7 +435,7 @@ async def list_trades(call: Call, query: TradesQuery) -> Page[Trade]:
         return await _trades_in_period(call.services, market, query)
     newest, cursor = [], query.cursor
     if not cursor:
-        feed = await call.services.market_feeds.of(market)
+        feed = await call.services.current_book(market)
         await feed.load_trades()
         newest = feed.trades(query.limit)
         if newest:

@@ -37,7 +37,7 @@ class BrokerClient(Client):
         return self._waiters.log_index
 
     def stream_reader(self) -> StreamReader:
-        """Return a new connection for streams. It logs in at its first use."""
+        """Return a new connection for books and tickers. It logs in at its first use."""
         return StreamReader(
             self._newest_index,
             self._nodes,

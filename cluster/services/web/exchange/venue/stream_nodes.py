@@ -1,7 +1,10 @@
-"""Takes the streams of a busy process off the leader, for as long as a follower keeps up.
+"""Takes a busy process's books and tickers off the leader, for as long as a follower keeps up.
 
-The leader would write each change of a book to every web process. A process with few connections
-stays with it, because a follower's events come a moment later. Queries always stay there.
+The leader would write each of their changes to every web process. A process with few connections
+stays with it, because a follower's events come a moment later.
+
+The streams of accounts never move. A retry is recognised by them, which is safe only if the events
+of earlier orders come before later replies. Queries do not move either.
 """
 
 import asyncio
@@ -17,12 +20,12 @@ from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
 from quorumbook.cluster.services.web.exchange.venue.stream_reader import StreamReader
 from quorumbook.config import chance
-from quorumbook.node.protocol.messages import STATUS
+from quorumbook.node.protocol.messages import TREASURY
 
 BUSY_CONNECTIONS: Final = 100
 """From so many open connections on, a process is busy until it ends."""
 LOOK_SECONDS: Final = 0.25
-"""With the leader's heartbeat, a lag shows within two seconds. Feeds are fresh for longer."""
+"""With the leader's heartbeat, a lag shows within two seconds. Prices are live for longer."""
 TRY_SECONDS: Final = 2.0
 REST_SECONDS: Final = 30.0
 """A follower that has lagged or failed gets no streams for so long."""
@@ -32,7 +35,7 @@ _log = structlog.get_logger()
 
 
 class StreamNodes:
-    """Chooses the node for each connection with streams, except the client's first one."""
+    """Chooses the node from which books and tickers come."""
 
     def __init__(
         self,
@@ -49,15 +52,25 @@ class StreamNodes:
         self._random = chance.source()
         self._readers: list[StreamReader] = []
         self._has_readers = asyncio.Event()
-        self._follower: Address | None = None
-        """The one that was last found to keep up."""
         self._resting_until: dict[Address, float] = {}
-        client.reader.make_other = self._new_reader
+        self.returns = 0
+        """How often streams have gone back to the leader."""
+
+    @property
+    def has_moved(self) -> bool:
+        """Whether books and tickers may come from a follower."""
+        return bool(self._readers)
 
     @property
     def on_followers(self) -> int:
         """How many streams come from followers."""
-        return sum(one.streams for one in self._readers if one.node not in {0, self._leader_node})
+        leader = self._leader_node
+        return sum(one.public_streams for one in self._readers if one.node not in {0, leader})
+
+    @property
+    def _cluster(self) -> bytes:
+        connection = self._client.session.connection
+        return b"" if connection is None else connection.cluster
 
     @property
     def _leader_node(self) -> int:
@@ -77,21 +90,22 @@ class StreamNodes:
                 if self._burdens_leader() and (follower := await self._find_follower()):
                     self._move_to(follower)
 
-    def _new_reader(self) -> StreamReader:
+    def _new_reader(self, address: Address) -> StreamReader:
         reader = self._client.stream_reader()
-        if address := self._follower or self._client.session.leader:
-            reader.move_to(address)
+        reader.move_to(address)
+        reader.make_other = lambda: self._new_reader(reader.address)
         self._readers.append(reader)
         self._has_readers.set()
         return reader
 
     def _burdens_leader(self) -> bool:
-        first, leader = self._client.reader, self._leader_node
-        if not leader:
+        if not (leader := self._leader_node):
             return False
-        if self._connections() >= BUSY_CONNECTIONS if first.keeps_streams else first.streams:
-            return True
-        return any(one.node == leader for one in self._readers)
+        if not self.has_moved:
+            return self._connections() >= BUSY_CONNECTIONS
+        # A stream that was just beginning has missed the last move.
+        is_left_over = self._client.reader.public_streams > 0
+        return is_left_over or any(one.node == leader for one in self._readers)
 
     async def _find_follower(self) -> Address | None:
         """Return a follower that has just shown that it keeps up. Streams never wait for a try."""
@@ -105,24 +119,27 @@ class StreamNodes:
         reader = self._connect(address)
         try:
             async with asyncio.timeout(_LOGIN_SECONDS):
-                node = (await reader.connected()).node
+                connection = await reader.connected()
             async with asyncio.timeout(_CATCH_UP_SECONDS):
-                await reader.ask(STATUS, linearizable=False, at_least_index=self._leader_index)
+                await reader.ask(TREASURY, linearizable=False, at_least_index=self._leader_index)
         except ClientError, TimeoutError:
-            node = 0
+            is_fit = False
+        else:  # The leader can have two addresses, and a node from before a restore can return.
+            is_fit = connection.node != self._leader_node and connection.cluster == self._cluster
         finally:
             await reader.close()
-        if node in {0, self._leader_node}:  # The leader can have two addresses.
+        if not is_fit:
             self._rest(address)
             return None
         return address
 
     def _move_to(self, follower: Address) -> None:
-        self._follower, leader = follower, self._leader_node
+        leader = self._leader_node
         for reader in self._readers:
             if leader and reader.node == leader:
                 reader.move_to(follower)
-        self._client.reader.hand_over_streams()
+        first = self._readers[0] if self._readers else self._new_reader(follower)
+        self._client.reader.hand_over_public_streams(first)
         _log.info("streams_moved", to=str(follower))
 
     async def _watch_followers(self) -> None:
@@ -134,12 +151,11 @@ class StreamNodes:
             for reader in self._readers:
                 if leader is None or reader.node in {0, self._leader_node}:
                     reader.stop_looking()
-                elif not reader.look(self._leader_index):
-                    _log.warning("follower_behind", node=reader.node, streams=reader.streams)
+                elif not reader.look(self._leader_index) or reader.cluster != self._cluster:
+                    _log.warning("follower_behind", node=reader.node)
+                    self.returns += 1
                     self._rest(reader.address)
                     reader.move_to(leader)
 
     def _rest(self, address: Address) -> None:
         self._resting_until[address] = asyncio.get_running_loop().time() + REST_SECONDS
-        if address == self._follower:
-            self._follower = None

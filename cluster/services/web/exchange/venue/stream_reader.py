@@ -1,4 +1,4 @@
-"""A connection that carries only streams, and goes to the node that it is told to."""
+"""A connection that carries only books and tickers, and goes to the node that it is told to."""
 
 import asyncio
 from collections import deque
@@ -10,7 +10,7 @@ from quorumbook.client import ClientError
 from quorumbook.client.streams.reader import Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.cluster.services.web.transport.fairness.shared_work import SharedRuns
-from quorumbook.node.protocol.messages import STATUS
+from quorumbook.node.protocol.messages import STATUS, TREASURY
 
 LOOKS_TO_CATCH_UP: Final = 3
 """Looks are counted instead of time, so that a pause of this process blames no node."""
@@ -32,12 +32,18 @@ class StreamReader(Reader):
         self._expected: deque[int] = deque(maxlen=LOOKS_TO_CATCH_UP + 1)
         """How far the leader was at each of the last looks."""
         self._reached = 0
+        self._unanswered_looks = 0
         self._asking: asyncio.Task[None] | None = None
 
     @property
     def node(self) -> int:
         """The number of its node; 0 without a connection."""
         return 0 if self._connection is None else self._connection.node
+
+    @property
+    def cluster(self) -> bytes:
+        """The ID of its node's cluster, which a restore changes; empty without a connection."""
+        return b"" if self._connection is None else self._connection.cluster
 
     @property
     def address(self) -> Address:
@@ -55,18 +61,22 @@ class StreamReader(Reader):
         self.stop_looking()
 
     def look(self, leader_index: int) -> bool:
-        """Return whether its node has got as far as the leader was some looks ago.
+        """Return whether its node answers, and has got as far as the leader was some looks ago.
 
         The node is asked on this connection, so an answer also shows that events get through.
         """
         if self._asking is None or self._asking.done():
             self._asking = asyncio.create_task(self._ask_for_index())
         self._expected.append(leader_index)
-        return len(self._expected) <= LOOKS_TO_CATCH_UP or self._reached >= self._expected[0]
+        self._unanswered_looks += 1
+        if len(self._expected) <= LOOKS_TO_CATCH_UP:
+            return True
+        return self._reached >= self._expected[0] and self._unanswered_looks <= LOOKS_TO_CATCH_UP
 
     def stop_looking(self) -> None:
         """Give the node its full time again at the next look."""
         self._expected.clear()
+        self._unanswered_looks = 0
 
     async def close(self) -> None:
         """Log out and end all subscriptions."""
@@ -76,10 +86,12 @@ class StreamReader(Reader):
 
     async def _ask_for_index(self) -> None:
         with suppress(ClientError):  # The next looks notice that it has not got further.
-            self._reached = (await self.ask(STATUS, linearizable=False)).log_index
+            # A node without a leader would still answer STATUS.
+            self._reached = (await self.ask(TREASURY, linearizable=False)).log_index
+            self._unanswered_looks = 0
 
     async def _await_own_commands(self) -> None:
-        """Also wait for those of other web processes, which may have made the account."""
+        """Also wait for those of other web processes, which may have made the market."""
         await self._catching_up.join()
 
     async def _catch_up(self) -> None:
@@ -88,4 +100,4 @@ class StreamReader(Reader):
             await self.ask(STATUS, linearizable=False, at_least_index=index)
 
     def _move_on(self) -> None:
-        """Wait for a node that lags by a moment, instead of resuming a thousand streams."""
+        """Wait for a node that lags by a moment, instead of resuming all streams elsewhere."""

@@ -157,7 +157,7 @@ async def _feed(call: Call, market: int) -> MarketFeed:
     await call.services.markets.load_markets([market])
     if market not in call.services.markets.markets:
         raise not_found("market")
-    return await call.services.market_feeds.of(market)
+    return await call.services.current_book(market)
 
 
 def _sides(feed: MarketFeed, outcome: Outcome) -> tuple[Mapping[int, int], Mapping[int, int]]:

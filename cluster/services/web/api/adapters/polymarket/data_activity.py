@@ -167,7 +167,7 @@ async def public_trades(services: Services, search: Search) -> list[Activity]:
         await wait_for_recorder(services, changed)
         await services.history_lag.require_markets(markets)
         return await services.past.ask(read)
-    feed = await services.market_feeds.of(next(iter(markets)))
+    feed = await services.current_book(next(iter(markets)))
     await feed.load_trades()
     newest = list(_sides(map(_record_of, reversed(feed.fills))))
     found = search.take(newest)

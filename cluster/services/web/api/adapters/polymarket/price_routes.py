@@ -284,7 +284,7 @@ async def get_last_trades_prices_by_query(call: Call, query: TokensQuery) -> lis
 async def book_of(services: Services, token_id: str) -> BookSummary:
     """Return the order book of a token with its hash. Raises Problem, ClientError."""
     token, known = await _known(services, token_id)
-    return summarize(services, known, token, await services.market_feeds.of(token.market))
+    return summarize(services, known, token, await services.current_book(token.market))
 
 
 def summarize(
