@@ -65,6 +65,8 @@ class Feeds:
         self._tickers = Tickers(loop, limits, view, self._writes)
         self._live: dict[int, PrivateStream | PublicStream] = {}
         self._of: dict[ClientConnection, dict[int, Replay | InitialBook | None]] = {}
+        self._unchanged: dict[int, bytes] = {}
+        """NEWEST records of accounts, until their next event. Most viewers' accounts are quiet."""
 
     def publish(self, events: bytes) -> list[bytes]:
         """Send the events of one entry to their subscribers: private ones first.
@@ -78,6 +80,7 @@ class Feeds:
                 # None if the last subscriber was disconnected for reading too slowly in this entry.
                 stream = self._live.get(part.key)
                 if stream is not None and stream.is_public == is_public:
+                    self._unchanged.pop(part.key, None)
                     self._counters.event_bytes += len(part.frames) * stream.publish(part.frames)
         self._tickers.add_changes(changed)
         return control
@@ -214,8 +217,11 @@ class Feeds:
             for key, opening in named:
                 del own[key]
                 own[key] = opening  # At the end of the queue.
-        records = []
+        records, unchanged = [], self._unchanged
         for key, opening in named:
+            if opening is None and key in unchanged:
+                records.append(unchanged[key])
+                continue
             feed, stream = key >> FEED_SHIFT, key & _STREAM_MASK
             if opening is not None or (
                 feed == messages.TICKERS and self._tickers.is_due(connection, stream)
@@ -230,6 +236,8 @@ class Feeds:
                 live = self._live.get(key)  # Tickers have none.
                 reached = live.reached if live is not None else self._newest_of(key)
                 record = made[key] = encoding.encode_newest(feed, stream, reached)
+                if feed == messages.EXECUTIONS and stream and live is not None:
+                    unchanged[key] = record
             records.append(record)
         return b"".join(records)
 
@@ -251,6 +259,7 @@ class Feeds:
             return
         if self._live[key].unfollow(connection):
             del self._live[key]
+            self._unchanged.pop(key, None)
             if key >> FEED_SHIFT == messages.ORDERS:
                 self._orders.remove(key & _STREAM_MASK)
             else:
