@@ -6,6 +6,7 @@ import os
 import sys
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
 from contextlib import aclosing
+from datetime import UTC, datetime, timedelta
 from typing import Any, Final, NamedTuple
 
 from quorumbook.client import Client
@@ -20,6 +21,7 @@ LOGIN: Final = 3
 SESSION: Final = LOGIN + 1
 PAGE: Final = 4
 """TCP's handshake, the document, its scripts, and their data."""
+_YESTERDAY: Final = datetime.now(UTC) - timedelta(days=1)
 
 
 class Feature(NamedTuple):
@@ -32,8 +34,8 @@ class Feature(NamedTuple):
     """For a feature that changes the exchange."""
 
 
-async def _nothing(_: Stage, __: Client) -> None:
-    pass
+async def nothing(_: Stage, __: Client) -> None:
+    """Prepare nothing, for a feature that changes the exchange all the same."""
 
 
 def _event(*, is_exclusive: bool = True, is_closed: bool = False) -> Preparation:
@@ -52,7 +54,7 @@ async def _agents_shares(stage: Stage, operator: Client) -> None:
     )
 
 
-def _command(words: str, needs: int, prepare: Preparation | None = None) -> Feature:
+def command(words: str, needs: int, prepare: Preparation | None = None) -> Feature:
     """Return a command, in which `{s.trader}` is a field of the stage."""
 
     def call(user: User) -> Awaitable[object]:
@@ -80,17 +82,40 @@ def _start(words: str) -> Feature:
     return Feature(f"start of {words}", 0, call)
 
 
-def _rest(target: str) -> Feature:
+def rest(target: str) -> Feature:
+    """Return a GET request, whose path can name fields of the stage too."""
     return Feature(f"REST {target.replace('s.', '')}", 1, lambda u: u.get(target.format(s=u.stage)))
 
 
-def _tool(name: str, needs: int, arguments: Callable[[Stage], Any] = lambda _: {}) -> Feature:
+def tool(name: str, needs: int, arguments: Callable[[Stage], Any] = lambda _: {}) -> Feature:
+    """Return a tool of the MCP server."""
     return Feature(f"MCP {name}", needs, lambda u: u.agent(name, **arguments(u.stage)))
 
 
 async def _first(stream: AsyncGenerator[object]) -> object:
     async with aclosing(stream):
         return await anext(stream)
+
+
+async def _all_books(user: User) -> object:
+    books = dict[int, object]()
+    async with aclosing(user.web.watch_books(user.stage.markets)) as watched:
+        while len(books) < len(user.stage.markets):
+            book = await anext(watched)
+            books[book.market] = book
+    return books
+
+
+async def _place_and_cancel(user: User) -> object:
+    """Send the cancel behind the orders. It is for another market, so it ends none unsent."""
+    orders = [user.web.place(one, "buy", "yes", "0.01", 5) for one in user.stage.markets[1:]]
+    cancel = user.web.cancel_all(user.stage.markets[0])
+    return await asyncio.gather(*orders, cancel)
+
+
+async def _proposed(stage: Stage, operator: Client) -> None:
+    await _event()(stage, operator)
+    await stage.command("result", stage.fresh_event, "Club 1", "--evidence", "Seen.")
 
 
 async def _followed(feeds: Iterable[Awaitable[Any]]) -> list[object]:
@@ -131,49 +156,50 @@ def _order(stage: Stage) -> dict[str, object]:
 
 FEATURES: Final = (
     *map(_start, ("status", "order place", "market import", "account show", "result")),
-    _command("market list", LOGIN + 1),
-    _command("market show {s.markets[0]}", LOGIN + 2),
-    _command("market show {s.title}", LOGIN + 2),
-    _command("event list", LOGIN + 1),
-    _command("event show {s.wide_event}", LOGIN + 2),
-    _command("depth {s.markets[0]}", LOGIN + 1),
-    _command("account list", LOGIN + 1),
-    _command("account show {s.trader}", LOGIN + 2),
-    _command("order list {s.trader}", LOGIN + 2),
-    _command("history fills {s.trader}", LOGIN + 1),
-    _command("history positions {s.trader}", LOGIN + 1),
-    _command("agent report owner", LOGIN + 3),
-    _command("todo", LOGIN + 2),
-    _command("market import {s.listed} --dry-run", LOGIN + 3),
-    _command(
+    command("market list", LOGIN + 1),
+    command("market show {s.markets[0]}", LOGIN + 2),
+    command("market show {s.title}", LOGIN + 2),
+    command("event list", LOGIN + 1),
+    command("event show {s.wide_event}", LOGIN + 2),
+    command("depth {s.markets[0]}", LOGIN + 1),
+    command("account list", LOGIN + 1),
+    command("account show {s.trader}", LOGIN + 2),
+    command("order list {s.trader}", LOGIN + 2),
+    command("history fills {s.trader}", LOGIN + 1),
+    command("history positions {s.trader}", LOGIN + 1),
+    command("agent report owner", LOGIN + 3),
+    command("todo", LOGIN + 2),
+    command("market import {s.listed} --dry-run", LOGIN + 3),
+    command(
         "order place other --market {s.markets[0]} --buy yes --price 0.01 --shares 5",
         SESSION + 1,
-        _nothing,
+        nothing,
     ),
-    _command(
+    command(
         "order place other --market {s.title} --buy yes --price 0.01 --shares 5",
         SESSION + 2,
-        _nothing,
+        nothing,
     ),
-    _command("event halt {s.fresh_event}", SESSION + 2, _event()),
-    _command("event close {s.fresh_event}", SESSION + 2, _event()),
-    _command(
+    command("event halt {s.fresh_event}", SESSION + 2, _event()),
+    command("event close {s.fresh_event}", SESSION + 2, _event()),
+    command(
         "result {s.fresh_event} none --evidence Seen.",
         SESSION + 4,
         _event(is_exclusive=False, is_closed=True),
     ),
-    _command("result {s.fresh_event} --void --evidence Off.", SESSION + 4, _event(is_closed=True)),
+    command("result {s.fresh_event} --void --evidence Off.", SESSION + 4, _event(is_closed=True)),
     Feature(
         "command result",
         SESSION + 4,
         lambda u: u.stage.command("result", u.stage.fresh_event, "Club 1", "--evidence", "Seen."),
         _event(),
     ),
+    command("result {s.fresh_event} --withdraw --evidence Wrong.", SESSION + 4, _proposed),
     Feature(
         "command market import, of events",
         SESSION + 7,
         lambda u: u.stage.command("market", "import", u.stage.file(u.stage.size, 2)),
-        _nothing,
+        nothing,
     ),
     Feature(
         "command market import, of outcomes",
@@ -181,11 +207,18 @@ FEATURES: Final = (
         lambda u: u.stage.command(
             "market", "import", u.stage.file(1, 2 * u.stage.size, is_exclusive=True)
         ),
-        _nothing,
+        nothing,
     ),
-    *map(_rest, ("/v1/events", "/v1/events/{s.wide_event}", "/v1/markets", "/v1/markets/1/book")),
-    *map(_rest, ("/v1/orders", "/v1/positions", "/v1/portfolio", "/v1/fills", "/v1/activity")),
-    *map(_rest, ("/v1/balances", "/v1/past-orders", "/v1/profit", "/v1/leaderboard")),
+    *map(rest, ("/v1/events", "/v1/events/{s.wide_event}", "/v1/markets", "/v1/markets/1/book")),
+    *map(rest, ("/v1/orders", "/v1/positions", "/v1/portfolio", "/v1/fills", "/v1/activity")),
+    *map(rest, ("/v1/balances", "/v1/past-orders", "/v1/profit", "/v1/leaderboard")),
+    *map(rest, ("/v1/order-groups", "/v1/days")),
+    Feature("REST /v1/past-bets", 1, lambda u: u.get("/v1/past-bets", markets=u.stage.markets[0])),
+    rest("/v1/embeds/events/{s.wide_event}"),
+    Feature("stream of the books of all markets", 3, _all_books),
+    Feature(
+        "stream of the own orders and positions", 3, lambda u: _first(u.web.watch_own_account())
+    ),
     Feature("stream of a book", 3, lambda u: _first(u.web.watch_book(u.stage.markets[0]))),
     Feature("stream of tickers", 3, lambda u: _first(u.web.watch("tickers"))),
     Feature("stream of the account", 3, lambda u: _first(u.web.watch_account())),
@@ -205,14 +238,23 @@ FEATURES: Final = (
         lambda u: u.sdk.orders.place_many(
             [bid(one, Intent.BUY_YES, 1) for one in u.stage.markets], account=u.stage.other
         ),
-        _nothing,
+        nothing,
     ),
-    Feature("SDK login, and place_many by names", SESSION + 3, _by_names, _nothing),
+    Feature("SDK login, and place_many by names", SESSION + 3, _by_names, nothing),
     Feature("web client events", 1, lambda u: u.web.events()),
     Feature("web client market by title", 1, lambda u: u.web.market(u.stage.title)),
     Feature("web client orders", 1, lambda u: u.web.orders()),
     Feature("web client fills", 1, lambda u: u.web.fills()),
     Feature("web client statement", 1, lambda u: u.web.statement()),
+    Feature("web client statement of a period", 1, lambda u: u.web.statement(since=_YESTERDAY)),
+    Feature(
+        "web client trades of a period",
+        1,
+        lambda u: u.web.trades(u.stage.markets[0], since=_YESTERDAY),
+    ),
+    Feature("web client activity", 1, lambda u: u.web.activity()),
+    Feature("web client limit_group", 1, lambda u: u.web.limit_group(1, 100), nothing),
+    Feature("web client place in all markets, and cancel_all", 1, _place_and_cancel, nothing),
     Feature("web client candles", 1, lambda u: u.web.candles(u.stage.markets[0])),
     Feature(
         "web client place in all markets",
@@ -220,21 +262,21 @@ FEATURES: Final = (
         lambda u: asyncio.gather(
             *(u.web.place(one, "buy", "yes", "0.01", 5) for one in u.stage.markets)
         ),
-        _nothing,
+        nothing,
     ),
-    Feature("web client markets, and quote by titles", 3, _quote_by_titles, _nothing),
-    _tool("search_events", 2),
-    _tool("list_markets", 2, lambda s: {"event": s.wide_event}),
-    _tool("get_market", 2, lambda s: {"market": s.markets[0]}),
-    _tool("get_book", 1, lambda s: {"market": s.markets[0]}),
-    _tool("get_candles", 1, lambda s: {"market": s.markets[0]}),
-    *(_tool(name, 2) for name in ("list_fills", "list_orders", "list_positions")),
-    *(_tool(name, 1) for name in ("get_balance", "get_profit", "get_budget")),
+    Feature("web client markets, and quote by titles", 3, _quote_by_titles, nothing),
+    tool("search_events", 2),
+    tool("list_markets", 2, lambda s: {"event": s.wide_event}),
+    tool("get_market", 2, lambda s: {"market": s.markets[0]}),
+    tool("get_book", 1, lambda s: {"market": s.markets[0]}),
+    tool("get_candles", 1, lambda s: {"market": s.markets[0]}),
+    *(tool(name, 2) for name in ("list_fills", "list_orders", "list_positions")),
+    *(tool(name, 1) for name in ("get_balance", "get_profit", "get_budget")),
     Feature(
         "MCP prepare_order and confirm_order",
         4,
         lambda u: u.agent.order(**_order(u.stage)),
-        _nothing,
+        nothing,
     ),
     Feature("MCP close_position", 5, lambda u: u.agent("close_position"), _agents_shares),
     Feature("page of events", PAGE, lambda u: u.page("/", "ul.cards li a")),
@@ -243,6 +285,11 @@ FEATURES: Final = (
     ),
     Feature(
         "page of the portfolio", PAGE, lambda u: u.page("/portfolio", "table.positions tbody tr")
+    ),
+    Feature(
+        "page of the history",
+        PAGE,
+        lambda u: u.page("/portfolio", "#portfolio-panel >> text=Bought", tab="History"),
     ),
     Feature("desk's first screen", 2, lambda u: u.desk("needs")),
     Feature("desk's search", 1, lambda u: u.desk("search", text="cup")),
@@ -255,5 +302,5 @@ FEATURES: Final = (
         lambda u: _step(u, "winner", winners=["Club 1"], evidence="Seen."),
         _event(),
     ),
-    Feature("desk's upload", 8, lambda u: u.sign("upload", **_upload(u.stage)), _nothing),
+    Feature("desk's upload", 8, lambda u: u.sign("upload", **_upload(u.stage)), nothing),
 )

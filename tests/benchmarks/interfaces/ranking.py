@@ -5,6 +5,9 @@ that add a round trip of 50 ms, and then nearby. The time beyond its needs has t
 50 ms for each further round trip in a row. The other is processor time that grows faster than the
 answer. That time is of this program, the nodes, the web process and the recorder, but not of
 Chromium. Commands run in this process, so their start is a feature of its own.
+
+`SIZE=2` makes the large input smaller. Signed commands, the vault, the desk's API and parlays run
+on a second exchange, after the first has ended.
 """
 
 import asyncio
@@ -22,17 +25,19 @@ from typing import Final, NamedTuple
 from playwright.async_api import async_playwright
 
 from quorumbook.client import Client
-from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
+from quorumbook.cluster.operations.deploy.programs import RECORDER
+from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_table
-from quorumbook.cluster.services.web.settings.web_settings import load_settings
+from tests.benchmarks.figures import setting
 from tests.benchmarks.interfaces.distance import HOST, ROUND_TRIP_SECONDS, Distance
 from tests.benchmarks.interfaces.features import FEATURES, Feature
-from tests.benchmarks.interfaces.stage import Stage, User, user_at
+from tests.benchmarks.interfaces.real_features import REAL_FEATURES
+from tests.benchmarks.interfaces.real_stage import real_stage
+from tests.benchmarks.interfaces.stage import Stage, User, trial_stage, user_at
 from tests.benchmarks.process_usage import seconds_of
-from tests.support.exchanges import running_exchange
 from tests.support.web.chromium import FLAGS
 
-SIZES: Final = (1, 100)
+SIZES: Final = (1, setting("SIZE", 100))
 
 
 class Cost(NamedTuple):
@@ -82,6 +87,8 @@ class _Bench(NamedTuple):
         # A client closes its connection after a few idle seconds.
         if feature.name.startswith("MCP"):
             await user.agent("get_profit")
+        elif feature.name.startswith("REST POST"):
+            await user.as_page.get("/v1/time")
         elif feature.name.startswith(("REST", "web client")):
             await user.get("/v1/time")
 
@@ -121,6 +128,7 @@ async def _measure(
             url = f"http://{HOST}:{web.ports[ports[0]]}"
             site = f"http://localhost:{ports[0]}"
             far = await users.enter_async_context(user_at(stage, url, site, chromium))
+        stage.near = near
         bench = _Bench(distances, operator, near, far, servers)
         for size in SIZES:
             await stage.grow(size)
@@ -131,21 +139,23 @@ async def _measure(
     return costs
 
 
+def _costs_on(stage: Stage, features: list[Feature]) -> dict[Feature, list[Cost]]:
+    locks = [*stage.data.glob("node-*/node.lock")]
+    locks += [stage.data / one / "process.lock" for one in ("web-1", RECORDER.folder)]
+    servers = [int(one.read_text().split()[0]) for one in locks]
+    nodes = open_deployment(stage.data).members
+    ports = [int(stage.url.rpartition(":")[2]), *(one.client_port for one in nodes)]
+    return asyncio.run(_measure(stage, ports, servers, features))
+
+
 def main() -> None:
     """Print the features with the worst first, and then the same as JSON."""
-    features = [one for one in FEATURES if re.search(os.environ.get("FEATURES", ""), one.name)]
-    parts = {"web": True, "history": "", "settlement": SettlementOptions(chain=NONE)}
-    with (
-        TemporaryDirectory() as folder,
-        running_exchange(Path(folder) / "exchange", None, "default", **parts) as terminal,
-    ):
-        data, nodes = terminal.data, terminal.deployment.members
-        port = load_settings(data / "web-1" / "web.toml").own.port
-        locks = [*data.glob("node-*/node.lock"), *data.glob("*/process.lock")]
-        servers = [int(one.read_text().split()[0]) for one in locks]
-        ports = [port, *(one.client_port for one in nodes)]
-        stage = Stage(data, f"http://{HOST}:{port}")
-        costs = asyncio.run(_measure(stage, ports, servers, features))
+    costs: dict[Feature, list[Cost]] = {}
+    for staged, its_features in ((trial_stage, FEATURES), (real_stage, REAL_FEATURES)):
+        pattern = os.environ.get("FEATURES", "")
+        if features := [one for one in its_features if re.search(pattern, one.name)]:
+            with TemporaryDirectory() as folder, staged(Path(folder)) as stage:
+                costs |= _costs_on(stage, features)
     ranked = sorted(costs, key=lambda one: -beyond_ms(one, *costs[one]))
     figures = ("round_trips", "far_ms", "near_ms", "processor_ms")
     rows = [

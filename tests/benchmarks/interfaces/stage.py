@@ -3,12 +3,12 @@
 import asyncio
 import json
 import secrets
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, ClassVar, Final
 from unittest.mock import patch
 
 import httpx2
@@ -19,10 +19,16 @@ from quorumbook.client.agent.start import KEY_VARIABLE, URL_VARIABLE
 from quorumbook.client.web.web_client import WebClient
 from quorumbook.cluster.cli.commands.options.office_work import office_of
 from quorumbook.cluster.cli.desk.admission import Admission
+from quorumbook.cluster.cli.desk.api.metrics import ApiStatus
+from quorumbook.cluster.cli.desk.api.requests import DeskApi
 from quorumbook.cluster.cli.desk.requests import Desk
+from quorumbook.cluster.operations.deploy.settlement import NONE, SettlementOptions
 from quorumbook.cluster.runtime.venue import clients
+from quorumbook.cluster.services.web.settings.web_settings import load_settings
 from quorumbook.node.domain.terms import Intent
+from tests.benchmarks.interfaces.distance import HOST
 from tests.support.agents.conversation import Conversation, in_process
+from tests.support.exchanges import running_exchange
 from tests.support.terminal import Terminal
 from tests.support.waiting import wait_until
 from tests.support.web.browser import Browser
@@ -49,6 +55,12 @@ class Stage:
     wide_event: int = 0
     fresh_event: int = 0
     """The one that a feature is about to change."""
+    near: User = field(init=False)
+    """The user beside the exchange, who also prepares features."""
+    staff_data: Path | None = None
+    """The folder of the member of staff whose key the desk's API has."""
+    terminal: ClassVar[type[Terminal]] = Terminal
+    sdk_key: ClassVar[str] = "operator"
 
     def __post_init__(self) -> None:
         """Open the accounts."""
@@ -65,10 +77,11 @@ class Stage:
         self.agent_key: str = made["mcpServers"]["quorumbook"]["env"][KEY_VARIABLE]
         self.agent = self.other + 2
 
-    async def command(self, *words: object) -> Any:
-        """Run a command in this process, and return its JSON."""
+    async def command(self, *words: object, terminal: Terminal | None = None) -> Any:
+        """Run a command in this process, by default as the operators, and return its JSON."""
+        terminal = terminal or self.terminal(self.data)
         with patch.dict(clients._last_entered, clear=True):  # A new process knows no leader.
-            return await asyncio.to_thread(Terminal(self.data), *map(str, words))
+            return await asyncio.to_thread(terminal, *map(str, words))
 
     def file(self, events: int, markets: int, *, is_exclusive: bool = False) -> Path:
         """Write a markets file of new events."""
@@ -120,6 +133,19 @@ class Stage:
         await place(operator, self.other, [bid(one, Intent.BUY_YES, 40) for one in markets])
 
 
+def site_of(data: Path) -> str:
+    """Return the address of an exchange's web process."""
+    return f"http://{HOST}:{load_settings(data / 'web-1' / 'web.toml').own.port}"
+
+
+@contextmanager
+def trial_stage(folder: Path) -> Iterator[Stage]:
+    """Run an exchange without a vault, on which one operator may do everything."""
+    parts = {"web": True, "history": "", "settlement": SettlementOptions(chain=NONE)}
+    with running_exchange(folder / "exchange", None, "default", **parts) as terminal:
+        yield Stage(terminal.data, site_of(terminal.data))
+
+
 def bid(market: int, intent: Intent, cents: int) -> NewOrder:
     """Return a small order."""
     return NewOrder(market=market, intent=intent, price=100 * cents, lots=LOTS)
@@ -144,10 +170,26 @@ class User:
     agent: Conversation
     desk_page: httpx2.AsyncClient
     chromium: Chromium
+    as_page: httpx2.AsyncClient
+    """Sends requests with the trader's cookie."""
+    admin_service: httpx2.AsyncClient | None
 
     async def get(self, path: str, **query: object) -> Any:
         """Send one REST request."""
         return await self.web.request("GET", path, query=query)
+
+    async def post_as_page(self, path: str, body: object) -> Any:
+        """Send a request that an API key may not send."""
+        answer = await self.as_page.post(path, json=body)
+        assert answer.is_success, answer.text
+        return answer.json()
+
+    async def desk_api(self, method: str, path: str, body: object = None) -> Any:
+        """Ask the desk's API as an admin service does, from the same computer."""
+        assert self.admin_service is not None
+        answer = await self.admin_service.request(method, path, json=body)
+        assert answer.is_success, answer.text
+        return answer.json()
 
     async def desk(self, call: str, **more: object) -> Any:
         """Ask the desk as its page does. Those two always share a computer."""
@@ -160,13 +202,15 @@ class User:
         review = await self.desk(call, **more)
         return review, await self.desk("sign", ticket=review["ticket"])
 
-    async def page(self, path: str, shown: str) -> str:
+    async def page(self, path: str, shown: str, tab: str = "") -> str:
         """Open a page in a new browser that is logged in, and wait for an element."""
         async with await self.chromium.new_context() as context:
             name, _, value = self.stage.browser.cookie.partition("=")
             await context.add_cookies([{"name": name, "value": value, "url": self.site}])
             page = await context.new_page()
             await page.goto(self.site + path, wait_until="commit")
+            if tab:
+                await page.get_by_role("tab", name=tab).click(timeout=60_000)
             await page.locator(shown).first.wait_for(timeout=60_000)
             return await page.locator("main").inner_text()
 
@@ -178,7 +222,7 @@ async def user_at(stage: Stage, url: str, site: str, chromium: Chromium) -> Asyn
         enter = stack.enter_async_context
         nodes, key, _ = clients.find_access(stage.data, sends=True)
         sdk, of_desk = (
-            await enter(Client(nodes, key)),
+            await enter(Client.local(stage.data, stage.sdk_key)),
             await enter(Client(nodes, key, two_nodes=True)),
         )
         for client in (sdk, of_desk):
@@ -193,4 +237,23 @@ async def user_at(stage: Stage, url: str, site: str, chromium: Chromium) -> Asyn
         agent = await enter(
             in_process({URL_VARIABLE: url, KEY_VARIABLE: stage.agent_key}, real_money=True)
         )
-        yield User(stage, site, sdk, await enter(WebClient(url, stage.key)), agent, page, chromium)
+        web, browser = await enter(WebClient(url, stage.key)), stage.browser
+        login = {"Cookie": browser.cookie, "X-CSRF-Token": browser.token, "Origin": stage.url}
+        as_page = await enter(httpx2.AsyncClient(base_url=url, headers=login, timeout=60))
+        service = await enter(_admin_service(stage.staff_data)) if stage.staff_data else None
+        yield User(stage, site, sdk, web, agent, page, chromium, as_page, service)
+
+
+@asynccontextmanager
+async def _admin_service(data: Path) -> AsyncIterator[httpx2.AsyncClient]:
+    nodes, key, _ = clients.find_access(data, sends=True)
+    token = secrets.token_urlsafe()
+    async with Client(nodes, key, two_nodes=True) as client:
+        await client.queries.events()
+        with office_of(data, client) as office:
+            api = httpx2.ASGITransport(DeskApi(office, "USDC", token, ApiStatus()))
+            login = {"Authorization": f"Bearer {token}"}
+            async with httpx2.AsyncClient(
+                transport=api, base_url=f"http://{HOST}:8470", headers=login
+            ) as service:
+                yield service

@@ -9,21 +9,18 @@ from typing import Final, NamedTuple
 
 import structlog
 
-from quorumbook.client import ClientError, NotConnectedError
+from quorumbook.client import ClientError
 from quorumbook.client.event_types.public_events import DepthChanged, Fill, GridChanged
 from quorumbook.client.streams.market_data import BookFeed, BookRenewed
 from quorumbook.cluster.services.web.exchange.venue.exchange import Exchange
 from quorumbook.cluster.services.web.exchange.venue.markets import Markets
 from quorumbook.cluster.services.web.exchange.venue.past import Past
 from quorumbook.cluster.services.web.exchange.venue.past_events import past_fills, recorded_fills
-from quorumbook.cluster.services.web.transport.fairness.shared_work import SharedRuns
 from quorumbook.cluster.services.web.views.amounts import price_text, shares_text
 from quorumbook.cluster.services.web.views.market_views import Book, Level, Trade, trade_view
 from quorumbook.node.domain.terms import BID
 
 TRADES_KEPT: Final = 100
-_CATCH_UP_SECONDS: Final = 5.0
-"""A follower that lags is left much sooner."""
 _log = structlog.get_logger()
 
 
@@ -61,9 +58,6 @@ class MarketFeed:
         self._grid: GridChanged | None = None
         self._told = feed.book.sequence
         self._is_telling = False
-        self._queries = exchange.client.queries
-        self._catching_up = SharedRuns(self._catch_up)
-        self._news = asyncio.Event()
         self._task = asyncio.create_task(self._run())
 
     @property
@@ -78,23 +72,6 @@ class MarketFeed:
         bids = sorted(book.bids.items(), reverse=True)[:depth]
         asks = sorted(book.asks.items())[:depth]
         return Book(book.market, self._told, _texts(bids), _texts(asks))
-
-    async def catch_up(self) -> None:
-        """Wait for all changes that any client has got a reply to. Raises ClientError."""
-        await self._catching_up.join()
-
-    async def _catch_up(self) -> None:
-        book = self._feed.book
-        try:
-            async with asyncio.timeout(_CATCH_UP_SECONDS):
-                record = await self._queries.market(book.market)
-                while record is not None and book.sequence < record.stream_sequence:
-                    if self.ended:
-                        raise NotConnectedError(f"the stream of market {book.market} has ended")
-                    self._news.clear()
-                    await self._news.wait()
-        except TimeoutError as error:
-            raise NotConnectedError("no node has sent the book's newest changes") from error
 
     async def load_trades(self) -> None:
         """Read the trades from before this feed began, once."""
@@ -155,7 +132,6 @@ class MarketFeed:
     def tell(self) -> None:
         """Give the listeners what has happened, if they lack anything."""
         self._is_telling = False
-        self._news.set()
         previous, self._told = self._told, self._feed.book.sequence
         if previous == self._told and not self._renewed:
             return
