@@ -246,6 +246,7 @@ class Feeds:
 
     def restart(self) -> None:
         """Start again after a snapshot has replaced the state and nobody follows anything."""
+        self._unchanged.clear()
         self._tickers.restart()
 
     def _end(self, connection: ClientConnection, key: int) -> None:

@@ -310,8 +310,7 @@ class Services:
     async def current_book(self, market: int) -> MarketFeed:
         """Return a market's feed with the caller's own orders. Raises ClientError, Problem."""
         feed = await self.market_feeds.of(market)
-        if self.stream_nodes.has_moved:
-            await feed.catch_up()
+        await self.stream_nodes.catch_up()
         return feed
 
     async def vault(self) -> VaultRecord | None:

@@ -16,6 +16,7 @@ from quorumbook.chaos.simulation.host import Host
 from quorumbook.client.streams import reader as readers
 from quorumbook.client.streams.two_nodes import OneNodeReader
 from quorumbook.client.timing import ClientTiming
+from quorumbook.client.transport.connection import LoginFailedError
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
 from quorumbook.cluster.services.web.exchange.venue.exchange import Exchange
@@ -25,6 +26,7 @@ from quorumbook.cluster.services.web.exchange.venue.stream_nodes import (
     BUSY_CONNECTIONS,
     REST_SECONDS,
     TRY_SECONDS,
+    WAIT_SECONDS,
     StreamNodes,
 )
 from quorumbook.cluster.testing.virtual.link import CUT, LinkFault
@@ -186,6 +188,7 @@ def test_streams_leave_a_failing_follower_while_they_still_count_as_live(
     site.check_nothing_is_missing()
 
 
+@pytest.mark.slow
 def test_streams_stay_with_the_leader_until_a_follower_is_reachable(site: Site) -> None:
     for host in site.hosts.values():
         if host is not site.leader:
@@ -224,8 +227,32 @@ def test_book_has_the_writes_of_another_process_although_its_follower_lags(site:
     site.in_web(follow)
     site.finish_work(lambda: site.client.orders.place(2, Intent.BUY_YES, 4_000, 1_000, account=1))
     assert not feeds[0].bids
-    site.in_web(feeds[0].catch_up)
+    site.in_web(site.stream_nodes.catch_up)
     assert (feeds[0].bids, site.stream_host) == ({4_000: 1_000}, follower)
+
+
+def test_books_can_be_read_without_a_leader(site: Site) -> None:
+    site.become_busy()
+    site.check_nothing_is_missing()
+    for host in site.hosts.values():
+        if host is not site.stream_host:
+            host.loop.pause()
+    assert site.in_web(site.stream_nodes.catch_up) < WAIT_SECONDS + 0.1
+    assert site.in_web(site.stream_nodes.catch_up) < 0.1
+    for host in site.hosts.values():
+        host.loop.resume()
+    site.run(MOVE_SECONDS)
+    assert not site.stream_nodes._catching_up.is_running
+
+
+def test_streams_never_come_from_a_node_of_another_cluster(site: Site) -> None:
+    async def log_in() -> None:
+        reader = site.web.stream_reader()
+        reader._cluster = bytes(16)
+        with pytest.raises(LoginFailedError, match="another cluster"):
+            await reader._log_in(reader.address)
+
+    site.in_web(log_in)
 
 
 def test_streams_leave_a_follower_without_a_leader_although_nobody_trades(site: Site) -> None:

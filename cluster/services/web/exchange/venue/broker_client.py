@@ -39,7 +39,8 @@ class BrokerClient(Client):
     def stream_reader(self) -> StreamReader:
         """Return a new connection for books and tickers. It logs in at its first use."""
         return StreamReader(
-            self._newest_index,
+            self.cluster_id,
+            self.newest_index,
             self._nodes,
             self._key,
             timing=ClientTiming(),
@@ -49,5 +50,6 @@ class BrokerClient(Client):
             binding=self.session.binding,
         )
 
-    async def _newest_index(self) -> int:
+    async def newest_index(self) -> int:
+        """Return a log index that covers every reply to any client. Raises ClientError."""
         return (await self.queries.status(linearizable=True)).log_index

@@ -9,6 +9,7 @@ of earlier orders come before later replies. Queries do not move either.
 
 import asyncio
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Final
 
 import structlog
@@ -19,6 +20,7 @@ from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
 from quorumbook.cluster.services.web.exchange.venue.stream_reader import StreamReader
+from quorumbook.cluster.services.web.transport.fairness.shared_work import Readings
 from quorumbook.config import chance
 from quorumbook.node.protocol.messages import TREASURY
 
@@ -29,6 +31,10 @@ LOOK_SECONDS: Final = 0.25
 TRY_SECONDS: Final = 2.0
 REST_SECONDS: Final = 30.0
 """A follower that has lagged or failed gets no streams for so long."""
+WAIT_SECONDS: Final = 2.0
+"""For the newest changes. A follower that lags is left sooner."""
+_ASK_SECONDS: Final = 0.02
+"""Between two questions to the leader, however many requests wait for their answers."""
 _LOGIN_SECONDS: Final = 5.0
 _CATCH_UP_SECONDS: Final = 0.5
 _log = structlog.get_logger()
@@ -53,24 +59,16 @@ class StreamNodes:
         self._readers: list[StreamReader] = []
         self._has_readers = asyncio.Event()
         self._resting_until: dict[Address, float] = {}
+        self._catching_up = Readings(self._catch_up, WAIT_SECONDS)
+        self._may_ask_at = 0.0
         self.returns = 0
         """How often streams have gone back to the leader."""
-
-    @property
-    def has_moved(self) -> bool:
-        """Whether books and tickers may come from a follower."""
-        return bool(self._readers)
 
     @property
     def on_followers(self) -> int:
         """How many streams come from followers."""
         leader = self._leader_node
         return sum(one.public_streams for one in self._readers if one.node not in {0, leader})
-
-    @property
-    def _cluster(self) -> bytes:
-        connection = self._client.session.connection
-        return b"" if connection is None else connection.cluster
 
     @property
     def _leader_node(self) -> int:
@@ -90,6 +88,24 @@ class StreamNodes:
                 if self._burdens_leader() and (follower := await self._find_follower()):
                     self._move_to(follower)
 
+    async def catch_up(self) -> None:
+        """Wait until followers have every change that any client has got a reply to.
+
+        Without a leader it returns all the same, so that books can still be read.
+        """
+        leader = self._leader_node
+        if leader and any(one.node != leader for one in self._readers):
+            await self._catching_up.join_next()
+
+    async def _catch_up(self) -> None:
+        loop = asyncio.get_running_loop()
+        await asyncio.sleep(self._may_ask_at - loop.time())
+        self._may_ask_at = loop.time() + _ASK_SECONDS
+        with suppress(ClientError):
+            index = await self._client.newest_index()
+            for reader in self._readers:
+                await reader.reach(index)
+
     def _new_reader(self, address: Address) -> StreamReader:
         reader = self._client.stream_reader()
         reader.move_to(address)
@@ -101,7 +117,7 @@ class StreamNodes:
     def _burdens_leader(self) -> bool:
         if not (leader := self._leader_node):
             return False
-        if not self.has_moved:
+        if not self._readers:
             return self._connections() >= BUSY_CONNECTIONS
         # A stream that was just beginning has missed the last move.
         is_left_over = self._client.reader.public_streams > 0
@@ -125,7 +141,8 @@ class StreamNodes:
         except ClientError, TimeoutError:
             is_fit = False
         else:  # The leader can have two addresses, and a node from before a restore can return.
-            is_fit = connection.node != self._leader_node and connection.cluster == self._cluster
+            is_ours = connection.cluster == self._client.cluster_id
+            is_fit = is_ours and connection.node != self._leader_node
         finally:
             await reader.close()
         if not is_fit:
@@ -151,7 +168,7 @@ class StreamNodes:
             for reader in self._readers:
                 if leader is None or reader.node in {0, self._leader_node}:
                     reader.stop_looking()
-                elif not reader.look(self._leader_index) or reader.cluster != self._cluster:
+                elif not reader.look(self._leader_index):
                     _log.warning("follower_behind", node=reader.node)
                     self.returns += 1
                     self._rest(reader.address)

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from quorumbook.client import ClientError
 from quorumbook.client.streams.reader import Reader
-from quorumbook.client.transport.connection import Address
+from quorumbook.client.transport.connection import Accepted, Address, Connection, LoginFailedError
 from quorumbook.cluster.services.web.transport.fairness.shared_work import SharedRuns
 from quorumbook.node.protocol.messages import STATUS, TREASURY
 
@@ -21,12 +21,14 @@ class StreamReader(Reader):
 
     def __init__(
         self,
+        cluster: bytes,
         newest_index: Callable[[], Awaitable[int]],
         *arguments: Any,  # noqa: ANN401 - those of a Reader
         **options: Any,  # noqa: ANN401
     ) -> None:
-        """`newest_index` returns the log index of a linearizable read."""
+        """Enter only nodes of `cluster`. `newest_index` returns a linearizable read's log index."""
         super().__init__(*arguments, **options)
+        self._cluster = cluster
         self._newest_index = newest_index
         self._catching_up = SharedRuns(self._catch_up)
         self._expected: deque[int] = deque(maxlen=LOOKS_TO_CATCH_UP + 1)
@@ -39,11 +41,6 @@ class StreamReader(Reader):
     def node(self) -> int:
         """The number of its node; 0 without a connection."""
         return 0 if self._connection is None else self._connection.node
-
-    @property
-    def cluster(self) -> bytes:
-        """The ID of its node's cluster, which a restore changes; empty without a connection."""
-        return b"" if self._connection is None else self._connection.cluster
 
     @property
     def address(self) -> Address:
@@ -73,6 +70,11 @@ class StreamReader(Reader):
             return True
         return self._reached >= self._expected[0] and self._unanswered_looks <= LOOKS_TO_CATCH_UP
 
+    async def reach(self, log_index: int) -> None:
+        """Return when its node has applied a log index. Raises ClientError."""
+        if (await self.connected()).log_index < log_index:
+            await self.ask(STATUS, linearizable=False, at_least_index=log_index)
+
     def stop_looking(self) -> None:
         """Give the node its full time again at the next look."""
         self._expected.clear()
@@ -95,9 +97,14 @@ class StreamReader(Reader):
         await self._catching_up.join()
 
     async def _catch_up(self) -> None:
-        index = await self._newest_index()
-        if (await self.connected()).log_index < index:
-            await self.ask(STATUS, linearizable=False, at_least_index=index)
+        await self.reach(await self._newest_index())
+
+    async def _log_in(self, address: Address) -> tuple[Connection, Accepted]:
+        connection, accepted = await super()._log_in(address)
+        if connection.cluster != self._cluster:  # A node from before a restore can return.
+            connection.abort()
+            raise LoginFailedError(f"{address} is a node of another cluster")
+        return connection, accepted
 
     def _move_on(self) -> None:
         """Wait for a node that lags by a moment, instead of resuming all streams elsewhere."""
