@@ -5,7 +5,8 @@
 - `alone` replays `CHANGES=300000` depth changes a day, for one day and for `DAYS=4`.
 - `bot` gives the guide's bot `BOT_CHANGES=30000` in five minutes and ten markets. If `NAUTILUS`
   names a Python that has `nautilus_trader`, the same strategy runs there on the same files.
-- `week` gives it `WEEK_CHANGES=20000` a day for seven days, and then a day with hardly any.
+- `week` gives it `WEEK_CHANGES=20000` a day for seven days, and then a day with hardly any. Its
+  margin is so wide that nothing fills, so this shows the exchange's own cost.
 - `live` runs it for `SECONDS=300` among simulated traders on real processes, and backtests it.
 """
 
@@ -83,7 +84,7 @@ def _alone(folder):
         print(f"alone, {len(some)} files: {rate:,.0f} depth changes a second, in {peak} MB")
 
 
-def _run_guides_bot(paths, value="0.50"):
+def _run_guides_bot(paths, bot=GUIDES_BOT):
     """Return the depth changes, the fills, the seconds from the first row, and each day's peak."""
     began, peaks = [], {}
 
@@ -92,7 +93,7 @@ def _run_guides_bot(paths, value="0.50"):
             began.append(time.process_time())
         peaks[(now_ns - start_ns) // DAY_NS] = _peak_mb()
 
-    outcome = run_bot(Backtest(paths=paths), GUIDES_BOT, ["Market 1", value], io.StringIO(), note)
+    outcome = run_bot(Backtest(paths=paths), bot, ["Market 1", "0.50"], io.StringIO(), note)
     assert not outcome.failure
     seconds = time.process_time() - began[0]
     return outcome.replay.depth_changes, len(outcome.results.fills), seconds, [*peaks.values()]
@@ -109,10 +110,12 @@ def _bot(folder):
 
 
 def _week(folder):
+    bot = folder / "wide_maker.py"
+    bot.write_text(GUIDES_BOT.read_text().replace('Decimal("0.01")', 'Decimal("0.15")'))
     paths = write_events(folder / "week", busy_events(7 * setting("WEEK_CHANGES", 20_000), 604_800))
-    changes, fills, seconds, peaks = _in_new_process(_run_guides_bot, paths)
+    changes, fills, seconds, peaks = _in_new_process(_run_guides_bot, paths, bot)
     print(f"a week, {changes:,} depth changes, {fills:,} fills: {seconds:.0f} s; MB: {peaks}")
-    seconds = _run_guides_bot(write_events(folder / "quiet", busy_events(300, 86_400)))[2]
+    seconds = _run_guides_bot(write_events(folder / "quiet", busy_events(300, 86_400)), bot)[2]
     print(f"a quiet day runs {86_400 / seconds:,.0f} times as fast as real time")
 
 
