@@ -3,10 +3,10 @@
 from typing import TYPE_CHECKING
 
 from quorumbook.chaos.checkers.log_event import LogEvent
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
 from quorumbook.chaos.simulation.committed_log import Applied
 from quorumbook.chaos.simulation.host import Host
 from quorumbook.chaos.simulation.invariants.invariant import Invariant, on_event
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
 from quorumbook.node.audit.replay import COMMANDS_KIND, Replay, StateDigests, whole_snapshot

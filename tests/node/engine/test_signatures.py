@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.client.record_types.life_records import parse_resolution
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, MarketState, ResolutionStage, Role

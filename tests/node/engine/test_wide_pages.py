@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.audit.canonical import read_state
 from quorumbook.node.audit.conservation import check_conservation
 from quorumbook.node.domain import records

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.limits import Limit

@@ -2,7 +2,7 @@
 
 import pytest
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import SESSION_OPEN, SIGNED
 from quorumbook.node.domain.entries import NEWEST_RULES

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.domain.codes import Code
 from quorumbook.node.domain.terms import EventKind, Intent, MarketState
 from tests.support.commands import basic as c

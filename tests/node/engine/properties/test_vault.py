@@ -6,7 +6,7 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from tests.support.commands import accounts as a
 from tests.support.commands import basic as c
 from tests.support.commands.vault import InboxSeen

@@ -3,7 +3,7 @@
 import struct
 from collections import defaultdict
 
-from quorumbook.chaos.checkers.whole_snapshots import first_stale_page
+from quorumbook.chaos.simulation.whole_snapshots import first_stale_page
 from quorumbook.node.domain.command_senders import COMMAND_SINCE
 from quorumbook.node.domain.command_sizes import COMMAND_SIZES
 from quorumbook.node.domain.commands import COMMAND_BODY, RECORD_FRAME

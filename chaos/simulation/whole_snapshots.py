@@ -5,12 +5,13 @@ agree on their digests. Only a comparison with all pages shows it.
 """
 
 from collections.abc import Iterable
+from typing import Final
 
 from quorumbook.node.domain.genesis import Genesis
 from quorumbook.node.engine.snapshot.encoder import page_key, split_key
 from quorumbook.node.engine.venue import Venue
 
-_ALL_PAGES = 1 << 30
+_ALL_PAGES: Final = 1 << 30
 
 
 def first_stale_page(genesis: Genesis, log: Iterable[tuple[int, bytes]]) -> str:
