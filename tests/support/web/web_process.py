@@ -56,7 +56,12 @@ class OtherWeb:
         with (
             log.open("ab") as output,
             subprocess.Popen(
-                [*command, "--config", self.folder / "web.toml"], stdout=output, stderr=output
+                [*command, "--config", self.folder / "web.toml"],
+                stdout=output,
+                stderr=output,
+                # Linux divides the cores among sessions first. In that of the tests, beside all
+                # their clients, its imports alone can take minutes.
+                start_new_session=True,
             ) as process,
         ):
             try:
