@@ -47,7 +47,7 @@ else:
     def __getattr__(name: str) -> object:
         if name not in _LARGE_PARTS:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        globals()[name] = getattr(import_module(f"{__name__}.{_LARGE_PARTS[name]}"), name)
+        globals()[name] = getattr(import_module(f"quorumbook.client.{_LARGE_PARTS[name]}"), name)
         return globals()[name]
 
     def __dir__() -> list[str]:

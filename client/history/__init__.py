@@ -14,7 +14,7 @@ else:
         """Import the queries on first use: most commands only need to know where the history is."""
         if name != "History":
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        return import_module(f"{__name__}.queries").History
+        return import_module("quorumbook.client.history.queries").History
 
     def __dir__() -> list[str]:
         return sorted({*globals(), *__all__})
