@@ -22,10 +22,13 @@ esac
 
 # The usual quarter for buffers leaves room for the web processes that may share this machine.
 # A larger log means fewer checkpoints, but may take only a twentieth of the disk.
+# Without backend_flush_after, the kernel would collect the pages that do not fit into the buffers,
+# and write them all at once. A node on the same disk would wait for that with every order.
 cat <<END
 # Written by postgresql-memory.sh for $memory MiB of memory and a disk of $disk MiB.
 shared_buffers = $(within 128 $((memory / 4)) 32768)MB
 effective_cache_size = $(within 256 $((memory / 2)) 1048576)MB
 maintenance_work_mem = $(within 64 $((memory / 32)) 1024)MB
 max_wal_size = $(within 1024 $((memory / 2 < disk / 20 ? memory / 2 : disk / 20)) 16384)MB
+backend_flush_after = 256kB
 END

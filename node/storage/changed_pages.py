@@ -21,7 +21,7 @@ from typing import Final
 
 import msgspec
 
-from quorumbook.node.storage.work_pacer import WorkPacer
+from quorumbook.node.storage.work_pacer import URGENCY_BYTES, WorkPacer
 
 _HEAP_BYTES: Final = 1 << 20
 _FREE_BYTES: Final = 4 << 20
@@ -30,9 +30,7 @@ _SHARED_KEY_BYTES: Final = 9
 would take a core for tenths of a second, without any rest."""
 _TABLE_SIZE: Final = struct.Struct("<I")
 _TABLE: Final = msgspec.msgpack.Decoder(tuple[list[bytes], list[int]])
-_URGENT: Final = b"\1"
-_FIRST_PAGE: Final = len(_URGENT)
-"""The first byte of the file says whether the snapshot is urgent, so that both processes see it."""
+_FIRST_PAGE: Final = URGENCY_BYTES
 _MFD_CLOEXEC: Final = 1
 _Place = tuple[bytes, int, int]
 """The key of a page, with the size and the offset of its value."""
@@ -51,14 +49,14 @@ class ChangedPages:
         """Of the file in memory; None while the pages are on the heap."""
         self.size = 0
         """The bytes of all pages."""
-        self._pacer = WorkPacer()
+        self._pacer: WorkPacer | None = None
         self._on_heap: list[tuple[bytes, bytes]] = []
         if descriptor is not None:
             self._own(descriptor)
             self.size = os.fstat(descriptor).st_size - _FIRST_PAGE
 
     def _own(self, descriptor: int) -> None:
-        self.descriptor = descriptor
+        self.descriptor, self._pacer = descriptor, WorkPacer(descriptor)
         weakref.finalize(self, os.close, descriptor)
 
     def extend(self, changes: Collection[tuple[bytes, bytes]]) -> None:
@@ -87,15 +85,13 @@ class ChangedPages:
 
     def set_urgent(self, *, is_urgent: bool) -> None:
         """Tell the threads and processes that work on these pages whether they may rest."""
-        if self.descriptor is not None:
-            os.pwrite(self.descriptor, _URGENT if is_urgent else b"\0", 0)
+        if self._pacer is not None:
+            self._pacer.set_urgent(is_urgent=is_urgent)
 
     def rest(self) -> None:
         """Sleep between two steps of work on these pages, unless they are urgent."""
-        self._pacer.rest(self._is_urgent)
-
-    def _is_urgent(self) -> bool:
-        return self.descriptor is None or os.pread(self.descriptor, len(_URGENT), 0) == _URGENT
+        if self._pacer is not None:
+            self._pacer.rest()
 
     def __iter__(self) -> Iterator[tuple[bytes, bytes]]:
         """Yield all pairs. It rests unless they are urgent, so it is not for the event loop."""

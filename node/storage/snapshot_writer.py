@@ -5,7 +5,6 @@ delay orders, and the memory that LMDB needs for the transaction returns to the 
 The transaction is the same as in the node itself.
 """
 
-import gc
 import os
 import subprocess
 import sys
@@ -39,21 +38,23 @@ Raise it with any change of these. After an upgrade in place, a node that still 
 code as its child.
 """
 _PROGRAM: Final = """\
-import ctypes, os, signal, sys
+import ctypes, gc, os, signal, sys
 ctypes.CDLL(None).prctl(1, signal.SIGKILL)
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
 signal.signal(signal.SIGINT, signal.SIG_IGN)
-from quorumbook.node.storage.changed_pages import ChangedPages
-rest, node = ChangedPages(os.dup(int(sys.argv[3]))).rest, int(sys.argv[5])
+gc.disable()
+from quorumbook.node.storage.work_pacer import WorkPacer
+rest, node = WorkPacer(os.dup(int(sys.argv[3]))).rest, int(sys.argv[5])
 sys.addaudithook(lambda event, _: event == "import" and os.getppid() == node and rest())
 from quorumbook.node.storage.snapshot_writer import main
-sys.exit(main(sys.argv[1], *map(int, sys.argv[2:])))
+os._exit(main(sys.argv[1], *map(int, sys.argv[2:])))
 """
 """The child is killed when the node ends (PR_SET_PDEATHSIG), and not by the signals that ask the
 node to stop. That is set before the slow imports, because the child has the folder's lock.
 
 The child also rests between its imports, as long as the node lives. All nodes start their children
-at about the same moment, and orders would wait for those imports where cores are scarce."""
+at about the same moment, and orders would wait for those imports where cores are scarce. For the
+same reason it ends without the interpreter's clean-up, when the file is closed already."""
 _LEAST_SECONDS: Final = 120
 _BYTES_A_SECOND: Final = 1 << 20
 """A child that is slower than this counts as hung."""
@@ -102,7 +103,6 @@ def main(file: str, version: int, descriptor: int, map_size: int, node: int) -> 
     with suppress(OSError):  # If memory runs out, the kernel should kill this and not the node.
         Path("/proc/self/oom_score_adj").write_text("1000")
     path = Path(file)
-    gc.disable()
     meta = decode_meta(sys.stdin.buffer.read())
     try:
         with (

@@ -52,3 +52,4 @@ def test_postgresql_takes_the_connections_of_nine_busy_web_processes() -> None:
         busy = [ending.enter_context(database.transaction(read_only=True)) for _ in range(9 * 12)]
         assert len({one.row("SELECT pg_backend_pid()") for one in busy}) == 108
         assert busy[0].row("SELECT current_setting('shared_buffers')") == ("256MB",)
+        assert busy[0].row("SELECT current_setting('backend_flush_after')") == ("256kB",)

@@ -24,6 +24,7 @@ _UNTUNED: Final = {
     "effective_cache_size": "4GB",
     "maintenance_work_mem": "64MB",
     "max_wal_size": "1GB",
+    "backend_flush_after": "0",
 }
 """The values of a new server."""
 _LOG_BYTES: Final = 1 << 16

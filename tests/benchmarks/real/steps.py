@@ -4,7 +4,7 @@ The main figure is the highest rate that has a p99 of at most 100 ms, and that t
 with. Each fixed rate begins with a snapshot, and lasts as long as a settlement batch. The capacity
 is measured during a snapshot too, because a rate above that builds a queue at every snapshot.
 
-`RATES=1000,2000` chooses the rates, to which half of the first build's capacity is added.
+`RATES=1000,2000` chooses the rates. Otherwise half of the first build's capacity is among them.
 `LASTING=60` sets their seconds, `ROUNDS=3` the runs of each build, and `ORDERS` the book's size.
 `ROUND_TRIPS=4,8` has the milliseconds between distant nodes, and `ROUND_TRIPS=` leaves those out.
 `TIMELINE=1` prints queues, snapshots, deleted files and processor time for each second.
@@ -40,7 +40,7 @@ class Steps:
     def __init__(self) -> None:
         self._rates = [*map(int, (os.environ.get("RATES") or "500,1000,2000,4000").split(","))]
         self._seconds = int(os.environ.get("LASTING") or 60)
-        self._half = 0
+        self._adds_half = not os.environ.get("RATES")
         trips = os.environ.get("ROUND_TRIPS", "4,8")
         self._round_trips = [int(one) for one in trips.split(",") if one]
 
@@ -50,8 +50,10 @@ class Steps:
         yield "two busy makers", stage.requote(4_000, 40_000, 2)
         capacity = stage.requote(0, _CAPACITY_COMMANDS, has_snapshot=True)
         yield "capacity", capacity
-        self._half = self._half or int(round(capacity["commands a second"] / 2, -2))
-        for rate in sorted({*self._rates, self._half}):
+        if self._adds_half:
+            self._rates.append(int(round(capacity["commands a second"] / 2, -2)))
+            self._adds_half = False
+        for rate in sorted({*self._rates}):
             yield f"{rate}{_FIXED}", stage.requote(rate, rate * self._seconds, has_snapshot=True)
         batched = _BATCHED_RATE, _BATCHED_RATE * self._seconds, len(MAKERS), _WRITE_SIZE
         name = f"{_BATCHED_RATE}{_FIXED} in writes of {_WRITE_SIZE}"

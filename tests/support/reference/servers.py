@@ -13,16 +13,20 @@ from quorumbook.cluster.operations.machines.database_roles import GROUP, OWNER
 from quorumbook.cluster.operations.public_file.placement import DATABASE_PORT
 from quorumbook.cluster.runtime.local.fork_server import ForkServer
 from tests.support.history.postgresql_server import PostgresqlServer
+from tests.support.paths import ROOT
 from tests.support.reference.forking import ForkedProcess
 from tests.support.reference.public_file import SERVER
 
 _CERTIFICATE: Final = (
     "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout server.key -out server.crt"
 )
+_TUNING: Final = ROOT / "config/deployment/postgresql-memory.sh"
+_SERVER_MIB: Final = 8_192, 160_000
+"""The memory and the disk of the server for which PostgreSQL is tuned."""
 
 
 class LaunchedPostgresql(PostgresqlServer):
-    """As on a launched server, it syncs to disk, and programs log in with TLS and passwords."""
+    """As on a launched server, it is tuned, syncs to disk, and asks for TLS and passwords."""
 
     def __init__(self, port: int) -> None:
         super().__init__()
@@ -32,6 +36,8 @@ class LaunchedPostgresql(PostgresqlServer):
         subprocess.run(words, cwd=data, user=self._user, check=True, capture_output=True)
         rules = f"local all all trust\nhostssl quorumbook +{GROUP} all scram-sha-256\n"
         (data / "pg_hba.conf").write_text(rules)
+        with (data / "postgresql.conf").open("ab") as settings:
+            settings.write(subprocess.check_output(["sh", _TUNING, *map(str, _SERVER_MIB)]))
 
     def address(self, database: str = "postgres", user: str = "tester") -> str:
         """Return an address that needs no password."""
