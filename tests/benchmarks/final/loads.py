@@ -2,8 +2,8 @@
 
 `LOADS=crowd,fills` chooses among fills, crowd, proxy, costs, leader, viewers, bets and large.
 `ROUNDS=3`, `PAGES=2000` and `LASTING=300`, the seconds of the steady load, size it.
-`AGAINST=COMMIT` interleaves the loads crowd, fills, leader and viewers with that build's web
-processes and recorder. It fails if a required goal is missed.
+`AGAINST=COMMIT` interleaves the loads crowd, fills, leader and viewers with an exchange of that
+build. It fails if a required goal is missed.
 """
 
 import gc
@@ -12,6 +12,7 @@ import re
 import resource
 import sys
 from collections.abc import Callable, Coroutine
+from contextlib import ExitStack
 from functools import partial
 from itertools import product
 from typing import Any, Final
@@ -25,6 +26,7 @@ from tests.benchmarks.final import goals
 from tests.benchmarks.final.connections import running_proxy
 from tests.benchmarks.final.night import BETS, HOPELESS_SECONDS, night_on
 from tests.benchmarks.final.stage import WEB_PROCESSES_MAX, Stage, staged
+from tests.benchmarks.suspending import resumed, suspended
 from tests.support.reference.priorities import set_priorities
 
 PAGES: Final = setting("PAGES", 2_000)
@@ -141,16 +143,19 @@ LOADS: Final[dict[str, Load]] = {
 
 
 def measure(stage: Stage, load: Load, build: Build) -> Results:
-    """Start a build's web process and recorder, and run one load."""
+    """Run one load on a build's exchange, with a new web process and recorder."""
     print(f"{load.__name__}: {build.name}", file=sys.stderr)
-    stage.exchange.restart(["web", "recorder"], build.python)
-    set_priorities(stage.exchange)
-    gc.collect()
-    gc.disable()  # The generator's own pauses would count as latency.
-    try:
-        return uvloop.run(load(stage))
-    finally:
-        gc.enable()
+    with resumed(stage.exchange):
+        users = {fills: 0, bets: 0, leader: _WEBS[-1] * _PAGES_OF_EACH, viewers: 1_000}
+        stage.add_users(users.get(load, PAGES))
+        stage.exchange.restart(["web", "recorder"])
+        set_priorities(stage.exchange)
+        gc.collect()
+        gc.disable()  # The generator's own pauses would count as latency.
+        try:
+            return uvloop.run(load(stage))
+        finally:
+            gc.enable()
 
 
 def main() -> int:
@@ -162,13 +167,15 @@ def main() -> int:
     resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     builds = chosen_builds()
     runs: Runs = {one.name: [] for one in builds}
-    with staged() as stage:
+    with ExitStack() as stack:
+        stages = {}
+        for build in builds:
+            stages[build] = stack.enter_context(staged(build))
+            stack.enter_context(suspended(stages[build].exchange))
         for load in map(LOADS.__getitem__, names):
-            users = {fills: 0, bets: 0, leader: _WEBS[-1] * _PAGES_OF_EACH, viewers: 1_000}
-            stage.add_users(users.get(load, PAGES))
             rounds = 1 if load in {proxy, costs, bets} else setting("ROUNDS", 3)
             compared = builds if load in {fills, crowd, leader, viewers} else [THIS]
-            sides = {one.name: partial(measure, stage, load, one) for one in compared}
+            sides = {one.name: partial(measure, stages[one], load, one) for one in compared}
             for name, some in by_turns(sides, rounds).items():
                 runs[name] += some
     return int(not goals.judge(report(runs)[THIS.name]))

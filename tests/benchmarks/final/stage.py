@@ -22,6 +22,7 @@ from quorumbook.cluster.operations.machines.server_settings import connections_f
 from quorumbook.cluster.operations.machines.units import unit_name
 from quorumbook.cluster.operations.releases.services import why_unready
 from quorumbook.config import Endpoint
+from tests.benchmarks.builds import THIS, Build
 from tests.benchmarks.final.connections import Proxy
 from tests.benchmarks.process_usage import seconds_of, seconds_with_children
 from tests.benchmarks.real.timeline import read_metrics
@@ -164,11 +165,11 @@ class Stage:
 
 
 @contextmanager
-def staged() -> Iterator[Stage]:
-    """Start the exchange, and delete it afterwards."""
+def staged(build: Build = THIS) -> Iterator[Stage]:
+    """Start a build's exchange, and delete it afterwards."""
     with (
         TemporaryDirectory(prefix="quorumbook-bench-") as folder,
-        reference_exchange(Path(folder), _DIFFERENCES) as exchange,
+        reference_exchange(Path(folder), _DIFFERENCES, build.python) as exchange,
     ):
         database = exchange.postgresql
         database.options += ["-N", str(connections_for(WEB_PROCESSES_MAX))]

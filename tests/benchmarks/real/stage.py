@@ -2,11 +2,10 @@
 
 import os
 import shlex
-import signal
 import sys
 import time
 from collections.abc import Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -17,7 +16,6 @@ import uvloop
 from quorumbook.client.history import History
 from quorumbook.client.history.database import open_database
 from quorumbook.cluster.demo.load.replaying import operator_session
-from quorumbook.cluster.operations.public_file.exchange_file import LAUNCH_LIMITS
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.console import print_table
 from tests.benchmarks import filling
@@ -33,6 +31,7 @@ from tests.benchmarks.real.timeline import (
     sampling,
     unused_seconds,
 )
+from tests.benchmarks.suspending import await_trading
 from tests.support.reference.differences import Differences
 from tests.support.reference.exchange import ReferenceExchange, reference_exchange
 from tests.support.reference.priorities import set_priorities
@@ -87,13 +86,8 @@ class Stage:
             python.write_text(f'#!/bin/sh\n{skip_module}\nexec {words} "$@"\n')
             python.chmod(0o700)
         self.exchange.restart(["node"], python)
-        self.await_trading()
+        await_trading(self.exchange)
         set_priorities(self.exchange)
-
-    def await_trading(self) -> None:
-        """Wait until orders can fill again after a pause."""
-        self.exchange.await_ready()
-        time.sleep(2 * LAUNCH_LIMITS["resume_seconds"])
 
     def begin_snapshot(self) -> int:
         """Return its log index."""
@@ -104,12 +98,6 @@ class Stage:
         nodes = [self.exchange.address("node", one) for one in (1, 2, 3)]
         while min(read_metrics(one)["checkpoint_index"] for one in nodes) < index:
             time.sleep(1)
-
-    def signal(self, number: signal.Signals) -> None:
-        """Stop or continue all programs, so that they take no time from another exchange."""
-        for processes in self.exchange.process_ids().values():
-            for process in processes:
-                _signal_with_children(process, number)
 
     def _sample(self, leader: int) -> Sample:
         set_priorities(
@@ -129,15 +117,6 @@ class Stage:
         sample, address = self._sample(leader), self.exchange.address("node", leader)
         files = self.exchange.machines[address.host].data.glob("node-*/*/*.events")
         return sample._replace(metrics=read_metrics(address), event_files=frozenset(files))
-
-
-def _signal_with_children(process: int, number: signal.Signals) -> None:
-    """Backups and PostgreSQL's vacuum run in child processes."""
-    with suppress(FileNotFoundError, ProcessLookupError):  # A child may have just ended.
-        os.kill(process, number)
-        for task in Path(f"/proc/{process}/task").iterdir():
-            for child in (task / "children").read_text().split():
-                _signal_with_children(int(child), number)
 
 
 def await_recorder(exchange: ReferenceExchange) -> None:
@@ -176,7 +155,4 @@ def staged(build: Build) -> Iterator[Stage]:
         stage.await_snapshot(stage.begin_snapshot())
         await_recorder(exchange)
         set_priorities(exchange)
-        try:
-            yield stage
-        finally:
-            stage.signal(signal.SIGCONT)
+        yield stage

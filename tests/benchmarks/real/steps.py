@@ -12,7 +12,6 @@ is measured during a snapshot too, because a rate above that builds a queue at e
 """
 
 import os
-import signal
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -24,6 +23,7 @@ from tests.benchmarks.figures import Results, by_turns, report, setting
 from tests.benchmarks.real.makers import MAKERS
 from tests.benchmarks.real.stage import RECORDER_LAG, Stage, staged
 from tests.benchmarks.real.timeline import Figures
+from tests.benchmarks.suspending import resumed, suspended
 
 GOAL_MS: Final = 100
 _LAG_SECONDS_MAX: Final = 5
@@ -83,16 +83,13 @@ def main() -> None:
     steps, sides = Steps(), {}
 
     def measure(stage: Stage) -> Results:
-        stage.signal(signal.SIGCONT)
-        stage.await_trading()
-        found = dict(steps.run(stage))
-        stage.signal(signal.SIGSTOP)
-        return found
+        with resumed(stage.exchange):
+            return dict(steps.run(stage))
 
     with ExitStack() as stack:
         for build in chosen_builds():
             stage = stack.enter_context(staged(build))
-            stage.signal(signal.SIGSTOP)
+            stack.enter_context(suspended(stage.exchange))
             sides[build.name] = partial(measure, stage)
         runs = by_turns(sides, setting("ROUNDS", 3))
     for name, results in report(runs).items():
