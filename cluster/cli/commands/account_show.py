@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from quorumbook.client import Client, ClientError
+from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.records import AccountRecord
 from quorumbook.cluster.cli.commands.options.data_folder import data_option
 from quorumbook.cluster.cli.commands.options.subjects import account_at, typed_address
@@ -122,12 +123,12 @@ def _holdings(data: Path, account: str) -> tuple[AccountRecord, dict[str, Any], 
         found = await client.queries.account(owner.number)
         if found is None:
             raise DeploymentError(f"there is no account {account}")
-        return Holdings(
-            found,
-            await client.queries.positions(found.number),
-            await client.queries.withdrawals(found.number),
-            await accounts_of_owner(client, found.number),
+        positions, withdrawals, family = await together(
+            client.queries.positions(found.number),
+            client.queries.withdrawals(found.number),
+            accounts_of_owner(client, found.number),
         )
+        return Holdings(found, positions, withdrawals, family)
 
     found, positions, withdrawals, family = read(data, work, owner.key)
     last = last_transfer(family)

@@ -11,7 +11,7 @@ from typing import Final
 
 from quorumbook.client.history.database import Transaction
 from quorumbook.client.market_rules import key_number
-from quorumbook.client.pipelining import each
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.queries import Queries
 from quorumbook.cluster.runtime.catalogue.notes import keep_label, kept_label
 from quorumbook.cluster.runtime.catalogue.tables import Key, Kind, Subjects
@@ -46,7 +46,8 @@ async def numbers_with_id(queries: Queries, kind: Kind, external_id: str) -> lis
     """Return what has an ID by the log. Operators come first, and then staff."""
     ask = queries.event_by_key if kind is Kind.EVENT else queries.market_by_key
     key = key_of(kind, external_id)
-    return [one.number for of_staff in (False, True) if (one := await ask(key, of_staff=of_staff))]
+    found = await together(ask(key, of_staff=False), ask(key, of_staff=True))
+    return [one.number for one in found if one]
 
 
 def keep_external_id(

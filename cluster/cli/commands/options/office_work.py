@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from quorumbook.cluster.services.markets.life.actions import Action
     from quorumbook.cluster.services.markets.life.office import Office
     from quorumbook.cluster.services.markets.life.reviews import Review
+    from quorumbook.cluster.services.markets.life.signing import Signed
 
 
 def warn(text: str) -> None:
@@ -64,19 +65,23 @@ def act(
     from quorumbook.cluster.services.markets.life.reviews import review
     from quorumbook.cluster.services.markets.life.signing import sign
 
-    async def prepare(office: Office) -> tuple[Action, Review]:
-        action = await plan(office)
-        return action, await review(office, action)
+    asks, unit = bool(question) and is_asking(), currency()
 
-    action, found = at_office(data, prepare)
+    async def prepare(office: Office) -> tuple[Action, Review, Signed | None]:
+        """Sign too if nobody is asked, which saves the logins of a second session."""
+        action = await plan(office)
+        found = await review(office, action)
+        return action, found, await sign(office, action) if action.commands and not asks else None
+
+    action, found, signed = at_office(data, prepare)
     if not action.commands:
         return Result({"executed": False, **fields}, "nothing is left to do: it is so already")
-    lines = found.summary(currency())
-    if question and is_asking():
+    lines = found.summary(unit)
+    if signed is None:
         print_lines(*lines, *found.rules, err=True)
         require_yes(question)
         lines = []
-    signed = at_office(data, lambda office: sign(office, action))
+        signed = at_office(data, lambda office: sign(office, action))
     if waiting := signed.waiting:
         if not wants_json():
             print_lines(*lines, err=True)

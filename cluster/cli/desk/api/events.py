@@ -2,6 +2,8 @@
 
 from datetime import UTC, datetime
 
+from quorumbook.client.pipelining import together
+from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.cli.desk.api.bodies import EventState, MarketState, Signature, Task
 from quorumbook.cluster.cli.desk.api.errors import ApiError
@@ -13,7 +15,7 @@ from quorumbook.cluster.runtime.venue.stages import Stage, read_standings
 from quorumbook.cluster.services.markets.life.needs import needs
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.cluster.services.markets.life.questions import NOT_CONFIRMED, read_question
-from quorumbook.cluster.services.markets.life.waiting import waiting
+from quorumbook.cluster.services.markets.life.waiting import waiting_in
 
 
 async def find_event(office: Office, external_id: str) -> EventRecord:
@@ -26,17 +28,25 @@ async def find_event(office: Office, external_id: str) -> EventRecord:
 
 async def event_state(office: Office, external_id: str, warnings: list[str]) -> EventState:
     """Return an event. `warnings` is the list to which the office adds. Raises ApiError."""
-    event, queries = await find_event(office, external_id), office.queries
     # The votes come first: a confirmation in between then shows as a result, and is not missed.
-    signatures = [found for found in await waiting(office) if found.event == event.number]
-    question = await read_question(office, event.number)
-    markets = [*question.markets.values()]
-    stages = await read_standings(
-        queries, markets, office.votes, is_exclusive=bool(event.exclusive)
+    event, has_steps, votes = await together(
+        find_event(office, external_id), office.has_steps(), office.votes()
     )
-    alive = [market.number for market in question.alive]
-    closes = {one.market: one.closes_at_ns for one in await ask_each(queries.market_times, alive)}
-    ids = await _confirmed(office, office.subjects([event], markets))
+    actions, question = await together(
+        waiting_in(office, votes, has_steps=has_steps), read_question(office, event.number)
+    )
+    signatures = [found for found in actions if found.event == event.number]
+    queries, markets = office.queries, [*question.markets.values()]
+
+    async def same_votes() -> list[VoteRecord]:
+        return votes
+
+    stages, times, ids = await together(
+        read_standings(queries, markets, same_votes, is_exclusive=bool(event.exclusive)),
+        ask_each(queries.market_times, [market.number for market in question.alive]),
+        _confirmed(office, office.subjects([event], markets)),
+    )
+    closes = {one.market: one.closes_at_ns for one in times}
     return EventState(
         event.number,
         external_id,

@@ -1,11 +1,13 @@
 """Gives a step its first signature, and never its second. A request may be repeated."""
 
 from collections.abc import Iterable, Mapping
+from functools import partial
 from typing import Any, Final, Literal, NamedTuple
 
 import msgspec
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import each, together
 from quorumbook.cluster.cli.desk import steps
 from quorumbook.cluster.cli.desk.api.bodies import STEP_OF, Payout, StepReview
 from quorumbook.cluster.cli.desk.api.errors import ApiError
@@ -17,9 +19,9 @@ from quorumbook.cluster.services.markets.life.actions import Action, Command, pl
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
 from quorumbook.cluster.services.markets.life.questions import Question, read_question
 from quorumbook.cluster.services.markets.life.results import winners_in
-from quorumbook.cluster.services.markets.life.reviews import Review, review
+from quorumbook.cluster.services.markets.life.reviews import Review, Reviewer
 from quorumbook.cluster.services.markets.life.signing import keep_evidence, sign
-from quorumbook.cluster.services.markets.life.situations import read_situation
+from quorumbook.cluster.services.markets.life.situations import Situation
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.units import PRICE_SCALE
 
@@ -44,8 +46,8 @@ async def take_step(
     """
     own = await office.queries.own_key()
     # Before the plan. If a person confirms meanwhile, a repeat must not start a second round.
-    signed = {Command.voted(vote) for vote in await office.votes() if vote.key == own}
-    question = await read_question(office, event)
+    votes, question = await together(office.votes(), read_question(office, event))
+    signed = {Command.voted(vote) for vote in votes if vote.key == own}
     step = await _step_of(office, question, body)
     if await _is_done(office, question, step):
         if isinstance(step, steps.Postpone):
@@ -55,9 +57,10 @@ async def take_step(
     action = await step.plan(office)
     if not action.commands:
         return Taken("done")
+    reviewer = Reviewer(office)
+    shown = _review_of(await reviewer.review(action))
     if not replaces:
-        await _require_no_other_result(office, event, action)
-    shown = _review_of(await review(office, action))
+        _require_no_other_result(await reviewer.situation(question), action)
     await _require_first(office, action, own)
     if previews:
         return Taken("preview", None, shown)
@@ -73,12 +76,13 @@ async def take_step(
 async def _step_of(office: Office, question: Question, body: msgspec.Struct) -> steps.Step:
     """Return the desk's step, with numbers in place of the markets' external IDs."""
     fields: dict[str, Any] = msgspec.structs.asdict(body)
+    named = partial(_named, office, question)
     for name in fields.keys() & _LISTS_OF_MARKETS:
-        fields[name] = [await _named(office, question, text) for text in fields[name]]
+        fields[name] = await each(named, fields[name])
     if fields.get("market"):
-        fields["market"] = await _named(office, question, fields["market"])
+        fields["market"] = await named(fields["market"])
     if prices := fields.get("prices"):
-        fields["prices"] = {await _named(office, question, text): prices[text] for text in prices}
+        fields["prices"] = dict(zip(await each(named, prices), prices.values(), strict=True))
         if len(fields["prices"]) < len(prices):
             raise RefusedError("`prices` names a market twice")
     step: steps.Step = STEP_OF[type(body)](event=question.number, **fields)
@@ -147,9 +151,8 @@ def _is_paid_as(question: Question, step: steps.Step, paid: Mapping[int, int]) -
     return all(paid[key] == price for key in numbers) if numbers <= paid.keys() else None
 
 
-async def _require_no_other_result(office: Office, event: int, action: Action) -> None:
+def _require_no_other_result(situation: Situation, action: Action) -> None:
     """Keep a late repeat from undoing a dispute or a correction that has come since."""
-    situation = await read_situation(office, event)
     prices = {
         number: price
         for command in action.commands

@@ -137,8 +137,8 @@ async def _read_facts(
     results = await ask_each(queries.resolution, [market.number for market in stopped])
     pending = {found.market: found for found in results if proposed_price(found) is not None}
     closed = [market.number for market in stopped if market.state == MarketState.CLOSED]
-    terms = await ask_each(queries.market_terms, [key for key in closed if key not in pending])
-    people, of_staff, status, staff_events = await together(
+    terms, people, of_staff, status, staff_events = await together(
+        ask_each(queries.market_terms, [key for key in closed if key not in pending]),
         people_of(office),
         queries.staff_markets(),
         queries.status(linearizable=True),

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from quorumbook.client.pipelining import together
 from quorumbook.client.record_types.staff_records import StaffMemberRecord
 from quorumbook.cluster.services.markets.life.office import Office, ask_each
 from quorumbook.node.domain import commands
@@ -64,10 +65,13 @@ async def people_of(office: Office) -> People:
 
 async def acts_of(office: Office, limit: int) -> list[Act]:
     """Return the last acts of staff, the oldest first. The exchange keeps 4,096."""
-    people, records = await people_of(office), await office.queries.staff_acts(limit)
-    events = await ask_each(office.queries.event, list({act.event for act in records}))
+    records = await office.queries.staff_acts(limit)
+    people, events, markets = await together(
+        people_of(office),
+        ask_each(office.queries.event, list({act.event for act in records})),
+        ask_each(office.queries.market, list({act.market for act in records} - {0})),
+    )
     names = {event.number: event.name for event in events}
-    markets = await ask_each(office.queries.market, list({act.market for act in records} - {0}))
     market_names = {market.number: market.name for market in markets}
     exclusive = {event.number for event in events if event.exclusive}
     return [

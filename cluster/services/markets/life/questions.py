@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 
 import msgspec
 
+from quorumbook.client.errors import QueryRefusedError
 from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.records import EventRecord, MarketRecord
 from quorumbook.cluster.runtime.catalogue.lines import LINES_SUFFIX, Line, line_of
@@ -26,6 +27,7 @@ from quorumbook.cluster.runtime.parsing.titles import is_called, log_name, name_
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError
 from quorumbook.cluster.services.markets.series import is_period
 from quorumbook.node.domain.terms import MarketState
+from quorumbook.node.protocol import refusals
 
 NOT_CONFIRMED: Final = "NOT CONFIRMED BY THE LOG"
 
@@ -185,11 +187,25 @@ def question_of(
 
 async def find_question(office: Office, event: int) -> Question | None:
     """Return an event with its markets, or None if there is no such event."""
-    found = await office.queries.event(event) if event > 0 else None
-    if found is None:
+    if event <= 0:
         return None
-    markets = await office.queries.markets(event)
-    return question_of(found, markets, await office.entries(office.subjects([found], markets)))
+    found, markets = await together(office.queries.event(event), _markets_of(office, event))
+    return await _with_entries(office, found, markets) if found else None
+
+
+async def _markets_of(office: Office, event: int) -> list[MarketRecord]:
+    try:
+        return await office.queries.markets(event)
+    except QueryRefusedError as error:
+        if error.reason != refusals.NOT_FOUND:
+            raise
+        return []
+
+
+async def _with_entries(
+    office: Office, event: EventRecord, markets: Sequence[MarketRecord]
+) -> Question:
+    return question_of(event, markets, await office.entries(office.subjects([event], markets)))
 
 
 async def read_question(office: Office, event: int) -> Question:
@@ -202,9 +218,14 @@ async def read_question(office: Office, event: int) -> Question:
 
 async def read_match(office: Office, event: int) -> list[Question]:
     """Return an event alone, or a match's winner and then its lines, from the number of either."""
-    question = await read_question(office, event)
-    other = await _find_other_half(office, question.event)
-    match = [question, *([await read_question(office, other.number)] if other else [])]
+    found = await office.queries.event(event) if event > 0 else None
+    if found is None:
+        raise RefusedError(f"there is no event {event}")
+    markets, other = await together(office.queries.markets(event), _find_other_half(office, found))
+    match = await together(
+        _with_entries(office, found, markets),
+        *([read_question(office, other.number)] if other else []),
+    )
     return sorted(match, key=lambda member: member.is_lines)
 
 
@@ -222,7 +243,14 @@ async def _find_other_half(office: Office, event: EventRecord) -> EventRecord | 
     return None
 
 
-async def steps_cover(office: Office, event: int, match: Sequence[Question]) -> list[Question]:
+async def permitted_events(office: Office) -> set[int] | None:
+    """Return the events in which this person may act; None for all."""
+    return await office.queries.staff_events() if office.is_staff else None
+
+
+def steps_cover(
+    event: int, match: Sequence[Question], permitted: set[int] | None
+) -> list[Question]:
     """Return the events of a match that lack a final result. The lines' number means only those.
 
     Raises RefusedError if nothing is left, or if this person may not act there.
@@ -232,15 +260,17 @@ async def steps_cover(office: Office, event: int, match: Sequence[Question]) -> 
     if not covered:
         reason = "is resolved, and that is final" if named.markets else "has no markets"
         raise RefusedError(f"event {event} {reason}")
-    if office.is_staff and covered[0].number not in await office.queries.staff_events():
+    if permitted is not None and covered[0].number not in permitted:
         raise RefusedError(f"staff have not listed event {event}, so only operators act there")
     return covered
 
 
 async def read_family(office: Office, event: int) -> list[Question]:
     """Return the events that a step covers, for a plan that no result or vote can affect."""
-    _, match = await together(office.has_steps(), read_match(office, event))
-    return await steps_cover(office, event, match)
+    _, match, permitted = await together(
+        office.has_steps(), read_match(office, event), permitted_events(office)
+    )
+    return steps_cover(event, match, permitted)
 
 
 def chosen_markets(

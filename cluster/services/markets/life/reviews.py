@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 import msgspec
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import together
 from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in, numbers_with_id
 from quorumbook.cluster.runtime.catalogue.notes import kept_text, kept_texts
 from quorumbook.cluster.runtime.catalogue.tables import Kind
@@ -98,6 +99,13 @@ class Review:
         """The same as lines."""
         return [f"{label}, with the hash in the log: {text!r}" for label, text in self.rule_texts]
 
+    def extend(self, part: Review) -> None:
+        """Add the lines of a part that was read by itself, and keep the longer window."""
+        self.effects += part.effects
+        self.differences += part.differences
+        self.rule_texts += part.rule_texts
+        self.window_seconds = max(self.window_seconds, part.window_seconds)
+
     def summary(self, currency: str = "USDC") -> list[str]:
         """Return all but the rules as lines."""
         lines = [*self.effects]
@@ -160,7 +168,7 @@ class Reviewer:
         for question in questions:
             named = [number for number, market in question.markets.items() if market.name]
             found.differences += question.differences(named)
-            await self._add_rules_and_notes(found, question, named)
+            found.extend(await self._rules_and_notes(question, named))
         return _without_repeats(found)
 
     async def _add(
@@ -171,20 +179,24 @@ class Reviewer:
         if not found.event or not question.is_lines:
             found.event, found.title = question.number, question.title
         found.effects.append(f"question: {question.title!r} (event {question.number})")
-        await self._add_external_id(found, question)
+        about = [market] if market else [market.number for market in question.unsettled]
+        has_new_rules = "rules_hash" in fields and market
+        # Only in an exclusive event does the winner's result imply the others.
+        winners = [number for number in prices if prices[number] and question.event.exclusive]
+        decisive = [] if has_new_rules else winners or [*prices] or about * ("text_hash" in fields)
+        external_id, consequences, about_maker, rules = await together(
+            self._external_id(question),
+            self._consequences(question, action, command),
+            self._about_maker(question, action, command),
+            self._rules_and_notes(question, decisive) if decisive else _nothing(),
+        )
+        found.extend(external_id)
         if prices:
             found.effects += _answer(question, command, prices)
         elif command.kind != commands.EVENT_HALT or command in action.commands:
             found.effects += _change(question, command, market)
-        if prices or command.kind in _READ_SITUATION:
-            situation = await self.situation(question)
-            found.effects += _beside(situation, question, action, command)
-            found.effects += await self._ended_votes(situation, question, action, command)
-            if await self._pays_at_once(situation, question, action, command):
-                found.effects.append(PAYS_AT_ONCE)
-            elif prices and (seconds := await self._window(situation, action, prices)):
-                found.window_seconds = max(found.window_seconds, seconds)
-        found.effects += await self._about_maker(question, action, command)
+        found.extend(consequences)
+        found.effects += about_maker
         found.payouts += payouts_of(question, prices)
         if "evidence" in fields:
             _add_evidence(found, question, fields["evidence"], action.evidence)
@@ -193,35 +205,49 @@ class Reviewer:
             found.note = action.note or kept_text(entry, fields["text_hash"], rules_hash)
             if not found.note:
                 found.differences.append(f"note, {NOT_CONFIRMED}: the catalogue lacks its text")
-        about = [market] if market else [market.number for market in question.unsettled]
         found.differences += question.differences(about)
         found.effects += question.longer_titles(about)
-        if "rules_hash" in fields and market:
+        if has_new_rules:
             entry = question.entries.get(("market", market), {})
             text = waiting_rules(entry, fields["rules_hash"]) or question.rules_of(market)
             _add_rules(found, "rules", market, text, fields["rules_hash"])
-            return
-        # Only in an exclusive event does the winner's result imply the others.
-        winners = [number for number in prices if prices[number] and question.event.exclusive]
-        decisive = winners or list(prices)
-        decisive = decisive or about * ("text_hash" in fields)
-        if decisive:
-            await self._add_rules_and_notes(found, question, decisive)
+        found.extend(rules)
 
-    async def _add_external_id(self, found: Review, question: Question) -> None:
+    async def _consequences(self, question: Question, action: Action, command: Command) -> Review:
+        """Return what a command does to the results and votes that wait, and when it pays."""
+        prices, of_staff = command.prices(question), action.has_staff_vote or self._office.is_staff
+        if not prices and command.kind not in _READ_SITUATION:
+            return Review()
+        situation, seconds = await together(
+            self.situation(question), self._window([*prices], of_staff=of_staff)
+        )
+        ended, pays_at_once = await together(
+            self._ended_votes(situation, question, action, command),
+            self._pays_at_once(situation, question, action, command),
+        )
+        found = Review(effects=[*_beside(situation, question, action, command), *ended])
+        old = situation.pending
+        has_window = any(key in old and old[key].price == prices[key] for key in prices)
+        if pays_at_once:
+            found.effects.append(PAYS_AT_ONCE)
+        elif of_staff or not has_window:
+            found.window_seconds = seconds
+        return found
+
+    async def _external_id(self, question: Question) -> Review:
         """Name the ID, which is all that tells this week's game from last week's."""
         claimed = external_id_in(question.entries.get(("event", question.number), {}))
         if not claimed:
-            return
+            return Review()
         if question.number in await numbers_with_id(self._office.queries, Kind.EVENT, claimed):
-            found.effects.append(f"external ID, with the hash in the log: {claimed!r}")
-        else:
-            found.differences.append(f"external ID, {NOT_CONFIRMED}: {claimed!r}")
+            return Review(effects=[f"external ID, with the hash in the log: {claimed!r}"])
+        return Review(differences=[f"external ID, {NOT_CONFIRMED}: {claimed!r}"])
 
-    async def _add_rules_and_notes(
-        self, found: Review, question: Question, markets: list[int]
-    ) -> None:
-        all_terms = await ask_each(self._office.queries.market_terms, markets)
+    async def _rules_and_notes(self, question: Question, markets: list[int]) -> Review:
+        found, queries = Review(), self._office.queries
+        all_terms, notes = await together(
+            ask_each(queries.market_terms, markets), queries.notes(question.number)
+        )
         are_alike = len({terms.rules_hash for terms in all_terms}) == 1 and not question.is_lines
         confirmed = []
         for terms in all_terms:
@@ -236,7 +262,7 @@ class Reviewer:
             subject = f"rules of event {question.number}"
             found.differences.append(f"{subject}, {NOT_CONFIRMED}: {shared!r}")
         entry = question.entries.get(("event", question.number), {})
-        for note in await self._office.queries.notes(question.number):
+        for note in notes:
             dated = f"note of {at_text(note.at_ns)}" + f" on market {note.market}" * bool(
                 note.market
             )
@@ -244,6 +270,7 @@ class Reviewer:
                 found.rule_texts.append(RuleText(dated, text))
             else:
                 found.differences.append(f"{dated}, {NOT_CONFIRMED}: the catalogue lacks its text")
+        return found
 
     async def _ended_votes(
         self, situation: Situation, question: Question, action: Action, command: Command
@@ -266,14 +293,13 @@ class Reviewer:
                     lines.append(f"it ends the signature {Action((other,)).id} of {who}")
         return lines
 
-    async def _window(self, situation: Situation, action: Action, prices: Mapping[int, int]) -> int:
-        """Return the seconds from the last signature to the payout; 0 if a window runs already."""
-        queries, of_staff = self._office.queries, action.has_staff_vote or self._office.is_staff
-        old = situation.pending
-        if not of_staff and any(key in old and old[key].price == prices[key] for key in prices):
-            return 0
-        least = await staff_window(self._office) if of_staff else 0
-        all_terms = await ask_each(queries.market_terms, list(prices))
+    async def _window(self, markets: list[int], *, of_staff: bool) -> int:
+        """Return the seconds of a new window, from the last signature to the payout."""
+        reading = ask_each(self._office.queries.market_terms, markets)
+        if of_staff and markets:
+            least, all_terms = await together(staff_window(self._office), reading)
+        else:
+            least, all_terms = 0, await reading
         return max([least, *(terms.challenge_seconds for terms in all_terms)])
 
     async def _about_maker(self, question: Question, action: Action, command: Command) -> list[str]:
@@ -344,6 +370,10 @@ def dispute_reasons(question: Question) -> list[str]:
     """Return the reasons that the catalogue has for an event's disputes. None can be checked."""
     entry = question.entries.get(("event", question.number), {})
     return kept_texts(entry, evidence_hash)
+
+
+async def _nothing() -> Review:
+    return Review()
 
 
 def _without_repeats(found: Review) -> Review:

@@ -12,7 +12,12 @@ from quorumbook.cluster.runtime.output.market_table import RESOLVED
 from quorumbook.cluster.runtime.venue.results import proposed_price
 from quorumbook.cluster.services.markets.life.actions import Action, Command, about_market
 from quorumbook.cluster.services.markets.life.office import Office, RefusedError, ask_each
-from quorumbook.cluster.services.markets.life.questions import Question, read_match, steps_cover
+from quorumbook.cluster.services.markets.life.questions import (
+    Question,
+    permitted_events,
+    read_match,
+    steps_cover,
+)
 from quorumbook.cluster.services.markets.sports.rules_text import HALF_IN_DRAW
 from quorumbook.node.domain import commands
 from quorumbook.node.domain.event_steps import MOST_PARTS, PARTS_SIZE, packed
@@ -158,8 +163,8 @@ async def _pays_half_in_draw(office: Office, question: Question) -> bool:
 
 async def read_for_step(office: Office, event: int) -> tuple[Situation, list[Question]]:
     """Return the situation, and the events that a step there covers. Raises RefusedError."""
-    situation = await read_situation(office, event)
-    return situation, await steps_cover(office, event, situation.match)
+    situation, permitted = await together(read_situation(office, event), permitted_events(office))
+    return situation, steps_cover(event, situation.match, permitted)
 
 
 async def pending_results(office: Office, markets: Iterable[int]) -> dict[int, ResolutionRecord]:

@@ -1,6 +1,7 @@
 """The actions that wait for a second person. The votes of one action are shown as one."""
 
 from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
@@ -75,18 +76,30 @@ class _Group:
 
 async def waiting(office: Office) -> list[Waiting]:
     """Return what waits, the oldest first. Staff see only what concerns their events."""
-    queries, by_command = office.queries, defaultdict[Command, list[VoteRecord]](list)
     has_steps, votes = await together(office.has_steps(), office.votes())
+    return await waiting_in(office, votes, has_steps=has_steps)
+
+
+async def waiting_in(
+    office: Office, votes: Iterable[VoteRecord], *, has_steps: bool
+) -> list[Waiting]:
+    """Do as `waiting`, with votes that were read just now."""
+    by_command = defaultdict[Command, list[VoteRecord]](list)
     for vote in sorted(votes, key=lambda vote: (vote.expiry_ns, vote.number)):
         if Command.voted(vote).parts[0].kind in _PURPOSES:
             by_command[Command.voted(vote)].append(vote)
+    if not by_command:
+        return []
+    events, people, own, protection = await together(
+        _events_of(office, [*by_command]),
+        people_of(office),
+        office.queries.own_key(),
+        protection_of(office.client),
+    )
     groups: list[_Group] = []
     newest: dict[tuple[object, ...], _Group] = {}
-    numbers = await each(lambda command: command.parts[0].event(office), by_command)
-    records = await ask_each(queries.event, [number for number in {*numbers} if number > 0])
-    events = {event.number: event for event in records}
-    for (command, its_votes), number in zip(by_command.items(), numbers, strict=True):
-        if (event := events.get(number)) is None:
+    for (command, its_votes), event in zip(by_command.items(), events, strict=True):
+        if event is None:
             continue
         purpose = _purpose(command.parts[0], event)
         digest = command.fields.get("evidence") or command.fields.get("text_hash")
@@ -97,15 +110,11 @@ async def waiting(office: Office) -> list[Waiting]:
             group = newest[alike] = _Group(purpose, its_votes)
             groups.append(group)
         group.events[command] = event
-    if not groups:
-        return []
-    people, own = await people_of(office), await queries.own_key()
-    quorum = (await protection_of(office.client)).operators
+    fundings = await each(lambda group: _funding(office, *next(iter(group.events.items()))), groups)
     found = []
-    for group in groups:
+    for group, funding in zip(groups, fundings, strict=True):
         voters = [vote.key for vote in group.votes]
         has_staff_vote = any(key in people.staff for key in voters)
-        funding = await _funding(office, *next(iter(group.events.items())))
         action = Action(
             tuple(group.events), has_staff_vote=has_staff_vote, is_waiting=True, funding=funding
         )
@@ -118,12 +127,19 @@ async def waiting(office: Office) -> list[Waiting]:
                 group.purpose,
                 tuple(map(people.name, voters)),
                 own in voters,
-                1 if has_staff_vote else max(1, quorum - len(voters)),
+                1 if has_staff_vote else max(1, protection.operators - len(voters)),
                 group.votes[0].expiry_ns,
                 may_end and is_refusable and own not in voters,
             )
         )
     return found
+
+
+async def _events_of(office: Office, voted: Sequence[Command]) -> list[EventRecord | None]:
+    numbers = await each(lambda command: command.parts[0].event(office), voted)
+    records = await ask_each(office.queries.event, [number for number in {*numbers} if number > 0])
+    events = {event.number: event for event in records}
+    return [events.get(number) for number in numbers]
 
 
 async def find_waiting(office: Office, action_id: str) -> Waiting:

@@ -126,6 +126,22 @@ def test_proposal_for_a_wide_event_takes_few_round_trips(
     assert waits.round_trips < MARKETS
 
 
+def test_action_that_asks_nobody_is_planned_and_signed_in_one_session(
+    terminal: Terminal, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    terminal("market", "import", file_of(terminal, ["Tide,High tide,,,"]))
+    wait_until(lambda: states(terminal, "Tide") == {"open"})
+    sessions, open_session = [], Client.open
+
+    def counted_open(client: Client) -> Any:
+        sessions.append(client)
+        return open_session(client)
+
+    monkeypatch.setattr(Client, "open", counted_open)
+    assert terminal("result", "Tide", "yes", "--evidence", "Seen.")["executed"]
+    assert len(sessions) == 1
+
+
 def test_names_in_many_orders_are_looked_up_in_one_list(terminal: Terminal) -> None:
     names = [f"Snow in week {one}" for one in range(20)]
     rows = [*(f"Winter,{name},,," for name in (*names, "Twin")), "Summer,Twin,,,"]

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from typing import Final
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.owner_records import WithdrawalRecord
 from quorumbook.cluster.runtime.chain.payload import read as read_payload
 
@@ -18,13 +19,13 @@ Unsettled = tuple[list[WithdrawalRecord], list[tuple[int, int]]]
 class UnsettledWithdrawals:
     """Reads once what never changes in a log: sealed batches, and owners' numbers at the vault."""
 
-    def __init__(self, client: Client) -> None:
-        """Ask with a client that may read everything."""
+    def __init__(self, client: Client, sequence: int = -1) -> None:
+        """Ask with a client that may read everything. `sequence` is the last batch that it saw."""
         self._client: Final = client
         self._holders: dict[int, int] = {}
         self._batches: dict[int, dict[int, list[int]]] = {}
         """By batch and by owner's number, the amounts."""
-        self._sequence = -1
+        self._sequence = sequence
 
     async def holder_of(self, account: int) -> int:
         """Return an account's number at the vault, 0 if it has none. Raises ClientError."""
@@ -41,7 +42,7 @@ class UnsettledWithdrawals:
         """
         queries, last = self._client.queries, self._sequence
         while True:  # Until no batch was sealed in between.
-            waiting = [one for account in accounts for one in await queries.withdrawals(account)]
+            waiting = [one for own in await each(queries.withdrawals, accounts) for one in own]
             state = await self._client.vault.state(linearizable=True)
             if state is None:
                 return waiting, []
@@ -67,10 +68,3 @@ class UnsettledWithdrawals:
                     amounts.setdefault(holder, []).append(amount)
         self._batches = known = dict(sorted(known.items()))
         return known
-
-
-async def unsettled_withdrawals(
-    client: Client, accounts: Sequence[int], holders: Collection[int], taken: int
-) -> Unsettled:
-    """Return what `UnsettledWithdrawals.of_owner` does, for a program that asks once."""
-    return await UnsettledWithdrawals(client).of_owner(accounts, holders, taken)

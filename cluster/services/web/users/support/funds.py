@@ -1,12 +1,13 @@
 """Where all USDC of one owner is: at the exchange, and on its way in or out."""
 
-import asyncio
+from functools import partial
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from quorumbook.client import Client
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.records import AccountRecord, MarketRecord, PositionRecord
 from quorumbook.cluster.runtime.venue.holdings import accounts_of_owner
-from quorumbook.cluster.services.web.exchange.venue.withdrawals import unsettled_withdrawals
+from quorumbook.cluster.services.web.exchange.venue.withdrawals import UnsettledWithdrawals
 from quorumbook.cluster.services.web.users.support.transfers import AtVault, Transfer
 from quorumbook.node.domain.terms import MarketState
 from quorumbook.node.domain.units import PRICE_SCALE
@@ -17,6 +18,8 @@ if TYPE_CHECKING:
 ENDED_SHOWN: Final = 5
 _TRIES: Final = 3
 _MARKETS_AT_ONCE: Final = 200
+"""Of one account. A maker has thousands."""
+_ACCOUNTS_AT_ONCE: Final = 4
 
 
 class AccountFunds(NamedTuple):
@@ -55,11 +58,10 @@ class Funds(NamedTuple):
 
 async def find_funds(client: Client, chain: Chain | None, account: int, address: bytes) -> Funds:
     """Return the money of an account's owner; with account 0, that of an address without one."""
-    family = [one.account for one in await accounts_of_owner(client, account)] if account else []
-    family = family or ([account] if account else [])
-    if family and (owner := await client.queries.account(family[0])):
-        address = owner.address
-    vault, at_vault, warnings = await client.vault.state(linearizable=True), AtVault(), []
+    (family, owner), vault = await together(
+        _family_of(client, account), client.vault.state(linearizable=True)
+    )
+    address, at_vault, warnings = owner.address if owner else address, AtVault(), []
     if vault is not None and chain is None:
         warnings.append("money at the vault is not shown: name a chain node with --rpc")
     elif vault is not None and chain is not None:
@@ -76,7 +78,8 @@ async def find_funds(client: Client, chain: Chain | None, account: int, address:
     # A deposit that is credited meanwhile would count twice, or not at all.
     for _ in range(_TRIES):
         before = vault
-        accounts, leaving = await _at_exchange(client, family, holders, at_vault.batch)
+        unsettled = UnsettledWithdrawals(client, before.sequence if before else -1)
+        accounts, leaving = await _at_exchange(client, unsettled, family, holders, at_vault.batch)
         vault = await client.vault.state(linearizable=True)
         if vault is None or before is None or vault.inbox_cursor == before.inbox_cursor:
             break
@@ -85,22 +88,39 @@ async def find_funds(client: Client, chain: Chain | None, account: int, address:
     return Funds(accounts, transfers, warnings, at_vault.in_wallet)
 
 
+async def _family_of(client: Client, account: int) -> tuple[list[int], AccountRecord | None]:
+    """Return all accounts of an account's owner, and the record of the first."""
+    if not account:
+        return [], None
+    others, own = await together(
+        accounts_of_owner(client, account), client.queries.account(account)
+    )
+    family = [one.account for one in others] or [account]
+    return family, own if family[0] == account else await client.queries.account(family[0])
+
+
 def _shown(transfers: list[Transfer]) -> list[Transfer]:
     ended = [one for one in transfers if not one.is_on_its_way]
     return ended[-ENDED_SHOWN:] + [one for one in transfers if one.is_on_its_way]
 
 
 async def _at_exchange(
-    client: Client, family: list[int], holders: set[int], taken: int
+    client: Client,
+    unsettled: UnsettledWithdrawals,
+    family: list[int],
+    holders: set[int],
+    taken: int,
 ) -> tuple[list[AccountFunds], list[Transfer]]:
-    records = [found for one in family if (found := await client.queries.account(one))]
-    requested, batched = await unsettled_withdrawals(client, family, holders, taken)
-    approvals = await client.queries.approvals(family[0]) if len(family) > 1 else []
-    agents = {one.account for one in approvals if one.has_own_account}
+    # The cash comes first: a withdrawal that is requested in between is then not missed.
+    records = [found for found in await each(client.queries.account, family) if found]
+    (requested, batched), agents, values = await together(
+        unsettled.of_owner(family, holders, taken),
+        _agents_in(client, family),
+        each(partial(_value_of_shares, client), records, _ACCOUNTS_AT_ONCE),
+    )
     accounts = []
-    for place, record in enumerate(records):
+    for place, (record, value) in enumerate(zip(records, values, strict=True)):
         kind = "agent" if record.number in agents else "subaccount" if place else "owner"
-        value = await _value_of_shares(client, record)
         accounts.append(
             AccountFunds(record.number, kind, record.cash_free, record.cash_locked, value)
         )
@@ -109,13 +129,16 @@ async def _at_exchange(
     return accounts, [Transfer("withdrawal", *one, is_on_its_way=True) for one in stages]
 
 
+async def _agents_in(client: Client, family: list[int]) -> set[int]:
+    approvals = await client.queries.approvals(family[0]) if len(family) > 1 else []
+    return {one.account for one in approvals if one.has_own_account}
+
+
 async def _value_of_shares(client: Client, account: AccountRecord) -> int:
-    value, positions = 0, await client.queries.positions(account.number)
-    for start in range(0, len(positions), _MARKETS_AT_ONCE):  # A maker has thousands.
-        some = positions[start : start + _MARKETS_AT_ONCE]
-        markets = await asyncio.gather(*(client.queries.market(held.market) for held in some))
-        value += sum(map(_value, some, markets, strict=True))
-    return value
+    positions = await client.queries.positions(account.number)
+    numbers = [held.market for held in positions]
+    markets = await each(client.queries.market, numbers, _MARKETS_AT_ONCE)
+    return sum(map(_value, positions, markets, strict=True))
 
 
 def _value(held: PositionRecord, market: MarketRecord | None) -> int:
