@@ -3,15 +3,18 @@
 import asyncio
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from quorumbook.client import Client
 from quorumbook.client.market_rules import key_number
+from quorumbook.client.pipelining import each
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.runtime.catalogue.external_ids import external_id_in
 from quorumbook.cluster.runtime.catalogue.tables import Subjects
 from quorumbook.cluster.runtime.parsing.titles import name_key
 from quorumbook.cluster.runtime.venue.roles import is_staff
 from quorumbook.cluster.services.markets.listing import (
+    SURVEYED_AT_ONCE,
     Listing,
     market_key,
     require_same_event,
@@ -31,8 +34,9 @@ async def with_checked_ids(client: Client, listing: Listing, notes: list[str]) -
             return older
     if listing.event:
         require_same_event(plan, listing.event)
-    markets = [await _checked(client, listing, market, notes) for market in plan.markets]
-    listing.plan = replace(plan, markets=tuple(markets))
+    checked = await each(partial(_checked, client, listing), plan.markets, SURVEYED_AT_ONCE)
+    notes += [note for _, note in checked if note]
+    listing.plan = replace(plan, markets=tuple(market for market, _ in checked))
     return listing
 
 
@@ -124,8 +128,9 @@ def _dated(plan: EventPlan) -> tuple[str, frozenset[tuple[str, int]]]:
 
 async def _closes_alike(client: Client, plan: EventPlan, event: int) -> bool:
     closes = {name_key(market.name): market.closes_ns for market in plan.markets}
-    for market in await client.queries.markets(event):
-        times = await client.queries.market_times(market.number)
+    markets = await client.queries.markets(event)
+    all_times = await each(client.queries.market_times, [market.number for market in markets])
+    for market, times in zip(markets, all_times, strict=True):
         if times and times.closes_at_ns and closes.get(name_key(market.name)) == times.closes_at_ns:
             return True
     return False
@@ -135,16 +140,15 @@ def _without_ids(event: EventPlan, market: MarketPlan) -> int:
     return key_number(market_key(replace(event, external_id=""), replace(market, external_id="")))
 
 
-async def _checked(
-    client: Client, listing: Listing, market: MarketPlan, notes: list[str]
-) -> MarketPlan:
+async def _checked(client: Client, listing: Listing, market: MarketPlan) -> tuple[MarketPlan, str]:
+    """Return a market as it is, or without its ID and with a note that says why."""
     if not market.external_id:
-        return market
+        return market, ""
     key = market_key(listing.plan, market)
     if holder := await client.queries.market_by_key(key, of_staff=is_staff(client)):
         require_same_market(market, listing.event, holder)
     if holder or (namesake := listing.markets.get(market.name)) is None:
-        return market
+        return market, ""
     terms = await client.queries.market_terms(namesake.number)
     plain = replace(market, external_id="")
     if terms and abs(terms.key) not in {0, key_number(market_key(listing.plan, plain))}:
@@ -153,8 +157,7 @@ async def _checked(
             f"market {namesake.number} of this event has this title and another ID. To list the "
             "title again, give the row an `event_external_id` of its own",
         )
-    notes.append(_too_late(market, f"market {namesake.number}"))
-    return plain
+    return plain, _too_late(market, f"market {namesake.number}")
 
 
 def _too_late(market: MarketPlan, subject: str) -> str:

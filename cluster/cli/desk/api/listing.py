@@ -2,12 +2,14 @@
 
 import asyncio
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 import msgspec
 from blake3 import blake3
 
 from quorumbook.client.market_rules import rules_hash
+from quorumbook.client.pipelining import each
 from quorumbook.cluster.cli.desk.api.bodies import Columns, NewEvent, NewMarket, PlannedMarket
 from quorumbook.cluster.cli.desk.api.errors import ApiError
 from quorumbook.cluster.cli.desk.api.events import time_of
@@ -106,8 +108,10 @@ async def _is_repeat(office: Office, listing: Listing) -> bool:
     is_complete = len(listing.markets) > len(listing.unfinished)
     if (not kept and event.markets > len(listing.markets)) or (is_complete and listing.missing):
         raise other_request(plan, event, "other markets")
-    for market in (one for one in plan.markets if one.name in listing.markets):
-        if columns := await _differences(office, listing, market, is_vouched=bool(kept)):
+    existing = [one for one in plan.markets if one.name in listing.markets]
+    compare = partial(_differences, office, listing, is_vouched=bool(kept))
+    for columns in await each(compare, existing):
+        if columns:
             raise other_request(plan, event, f"other values of {', '.join(sorted(columns))}")
     return True
 

@@ -81,6 +81,17 @@ async def test_markets_of_a_step_are_looked_up_together(program):
 
 
 @with_program
+async def test_listing_and_its_repeat_do_not_wait_for_each_external_id(program):
+    teams = [{"external_id": f"runner-{one}", "title": f"Runner {one}"} for one in range(60)]
+
+    for expected in (201, 200):
+        with counted_waits() as waits:
+            status, _ = await program.list("race", title="Race", exclusive=True, markets=teams)
+        assert status == expected
+        assert waits.round_trips < len(teams)
+
+
+@with_program
 async def test_event_that_does_not_exist_has_no_question(program):
     assert await find_question(program.office, 999) is None
 
