@@ -7,12 +7,14 @@ import sys
 from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
 from contextlib import aclosing
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from quorumbook.client import Client
 from quorumbook.client.web.web_client import Quote
 from quorumbook.node.domain.terms import Intent
 from tests.benchmarks.interfaces.stage import Stage, User, bid, place
+from tests.support.recorded_crowd import GUIDES_BOT, TITLE
 
 Call = Callable[[User], Awaitable[object]]
 Preparation = Callable[[Stage, Client], Awaitable[object]]
@@ -66,20 +68,28 @@ def command(words: str, needs: int, prepare: Preparation | None = None) -> Featu
     return Feature(f"command {name}", needs, call, prepare)
 
 
+async def _process(folder: Path, *words: object) -> object:
+    program = (sys.executable, "-m", "quorumbook.cluster", *map(str, words))
+    # An installation has its bytecode, whatever this checkout has.
+    cache = {"PYTHONPYCACHEPREFIX": str(folder), "PYTHONDONTWRITEBYTECODE": ""}
+    process = await asyncio.create_subprocess_exec(
+        *program, stdout=asyncio.subprocess.DEVNULL, env=os.environ | cache
+    )
+    assert await process.wait() == 0
+    return ""
+
+
 def _start(words: str) -> Feature:
     """Return the start of a command as a process. All of its time counts as too much."""
+    return Feature(
+        f"start of {words}", 0, lambda u: _process(u.stage.data.parent, *words.split(), "--help")
+    )
 
-    async def call(user: User) -> object:
-        program = (sys.executable, "-m", "quorumbook.cluster", *words.split(), "--help")
-        # An installation has its bytecode, whatever this checkout has.
-        cache = {"PYTHONPYCACHEPREFIX": str(user.stage.data.parent), "PYTHONDONTWRITEBYTECODE": ""}
-        process = await asyncio.create_subprocess_exec(
-            *program, stdout=asyncio.subprocess.DEVNULL, env=os.environ | cache
-        )
-        assert await process.wait() == 0
-        return ""
 
-    return Feature(f"start of {words}", 0, call)
+def _backtest(folder: Path) -> Awaitable[object]:
+    """Run the guide's bot for the example's first seconds. `PART=backtest` measures whole days."""
+    options = ("--report", folder / "backtest.html", "--until", "2030-01-01T12:00:25Z")
+    return _process(folder, "backtest", *options, GUIDES_BOT, TITLE, "0.50")
 
 
 def rest(target: str) -> Feature:
@@ -156,6 +166,7 @@ def _order(stage: Stage) -> dict[str, object]:
 
 FEATURES: Final = (
     *map(_start, ("status", "order place", "market import", "account show", "result")),
+    Feature("start of a backtest, with its report", 0, lambda u: _backtest(u.stage.data.parent)),
     command("market list", LOGIN + 1),
     command("market show {s.markets[0]}", LOGIN + 2),
     command("market show {s.title}", LOGIN + 2),
