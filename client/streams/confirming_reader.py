@@ -6,7 +6,6 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from quorumbook.client.errors import ClientError, NotConfirmedError, QueryRefusedError
-from quorumbook.client.pipelining import together
 from quorumbook.client.streams.answers import Answer
 from quorumbook.client.streams.reader import Reader
 from quorumbook.node.protocol import messages
@@ -16,10 +15,6 @@ if TYPE_CHECKING:
     from quorumbook.client.streams.two_nodes import TwoNodes
 
 _REMEMBERED_MAX: Final = 100_000
-_OFTEN_MISSING: Final = frozenset(
-    {messages.EVENT_BY_KEY, messages.MARKET_BY_KEY, messages.RESOLUTION}
-)
-"""Their usual answer is a refusal, which lacks the log index that a confirmation needs."""
 _Outcome = Answer | QueryRefusedError
 _log = logging.getLogger("quorumbook")
 
@@ -63,25 +58,14 @@ class ConfirmingReader(Reader):
             return await ask_own(subject, number, identifier, cursor=cursor)
         self._two_nodes.prepare()
         question = subject, number, identifier, cursor
-        ask_question = partial(ask_own, subject, number, identifier, cursor=cursor)
-        if subject in _OFTEN_MISSING and self._confirms_everything:
-            outcome, later = await _with_later_index(
-                ask_question, partial(ask_own, messages.STATUS)
-            )
-        else:
-            outcome, later = await _outcome(ask_question), 0
-        log_index = outcome.log_index if isinstance(outcome, Answer) else later
+        outcome = await _outcome(partial(ask_own, subject, number, identifier, cursor=cursor))
+        log_index = outcome.log_index if isinstance(outcome, Answer) else 0
         if await self._two_nodes.are_needed(log_index):
             log_index = log_index or (await ask_own(messages.STATUS)).log_index
             outcome = await self._confirm(question, fields, outcome, log_index)
         if isinstance(outcome, QueryRefusedError):
             raise outcome
         return outcome
-
-    @property
-    def _confirms_everything(self) -> bool:
-        is_needed = self._two_nodes.requires_signatures and self._two_nodes.is_possible
-        return is_needed and not self._comparison.is_final
 
     async def _confirm(
         self, question: tuple[int, ...], fields: Fields, own: _Outcome, log_index: int
@@ -132,25 +116,6 @@ async def _outcome(ask: Callable[[], Awaitable[Answer]]) -> _Outcome:
         return await ask()
     except QueryRefusedError as error:
         return error
-
-
-async def _with_later_index(
-    ask: Callable[[], Awaitable[Answer]], ask_status: Callable[[], Awaitable[Answer]]
-) -> tuple[_Outcome, int]:
-    """Ask both in one round trip. The log index is 0 if the status has overtaken the outcome."""
-    has_outcome = False
-
-    async def outcome() -> _Outcome:
-        nonlocal has_outcome
-        found = await _outcome(ask)
-        has_outcome = True
-        return found
-
-    async def later_index() -> int:
-        status = await ask_status()
-        return status.log_index if has_outcome else 0
-
-    return await together(outcome(), later_index())
 
 
 def _compared(outcome: _Outcome, fields: Fields) -> Hashable:

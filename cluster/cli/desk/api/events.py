@@ -3,7 +3,6 @@
 from datetime import UTC, datetime
 
 from quorumbook.client.pipelining import together
-from quorumbook.client.record_types.key_records import VoteRecord
 from quorumbook.client.record_types.records import EventRecord
 from quorumbook.cluster.cli.desk.api.bodies import EventState, MarketState, Signature, Task
 from quorumbook.cluster.cli.desk.api.errors import ApiError
@@ -37,12 +36,9 @@ async def event_state(office: Office, external_id: str, warnings: list[str]) -> 
     )
     signatures = [found for found in actions if found.event == event.number]
     queries, markets = office.queries, [*question.markets.values()]
-
-    async def same_votes() -> list[VoteRecord]:
-        return votes
-
+    # These votes are newer than the markets, or one that a signature has halted would seem paused.
     stages, times, ids = await together(
-        read_standings(queries, markets, same_votes, is_exclusive=bool(event.exclusive)),
+        read_standings(queries, markets, office.votes, is_exclusive=bool(event.exclusive)),
         ask_each(queries.market_times, [market.number for market in question.alive]),
         _confirmed(office, office.subjects([event], markets)),
     )

@@ -3,26 +3,16 @@
 The catalogue answers in a thread, and may part requests that would overlap. The limits allow that.
 """
 
-import asyncio
-
 import pytest
 
-from quorumbook.client import Client
-from quorumbook.client.streams.reader import Reader
-from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.markets.life.people import acts_of
 from quorumbook.cluster.services.markets.life.questions import find_question
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.waiting import find_waiting
 from quorumbook.cluster.services.web.users.support.funds import find_funds
-from quorumbook.node.gateway.gateway_limits import GatewayLimits
-from quorumbook.node.protocol import messages
 from tests.cluster.cli.desk.program import confirm, with_program
-from tests.cluster.services.markets.life.world import KEYS
 from tests.support.engine.venue_driver import address_of
-from tests.support.node.single_node import SingleNode
 from tests.support.round_trips import counted_waits
-from tests.support.waiting import PATIENCE_SECONDS
 
 pytestmark = pytest.mark.integration
 TEAMS = [{"external_id": f"team-{one}", "title": f"Team {one}"} for one in range(12)]
@@ -32,21 +22,6 @@ async def round_trips(work):
     with counted_waits() as waits:
         await work
     return waits.round_trips
-
-
-async def confirming_client(world, name):
-    """Return a client that has three nodes confirm its answers, as it does with signed commands."""
-    addresses = [("127.0.0.1", world.port)]
-    for number in (2, 3):
-        node = SingleNode(
-            node=number, venue=world.venue, limits=GatewayLimits(client_percent=1_000)
-        )
-        node.is_leader = False
-        addresses.append(("127.0.0.1", await node.gateway.start("127.0.0.1", 0)))
-        world.stack.push_async_callback(node.gateway.stop)
-    known = KnownNodes(addresses, follows=False)
-    known.requires_signatures = True
-    return await world.stack.enter_async_context(Client(known, KEYS[name], two_nodes=True))
 
 
 @with_program
@@ -108,38 +83,3 @@ async def test_money_of_an_owner_takes_few_round_trips(program):
 
     assert funds.sums()["in_positions"] > 0
     assert waits.round_trips <= 7
-
-
-@with_program
-async def test_refusal_is_confirmed_in_as_few_round_trips_as_an_answer(program):
-    queries = (await confirming_client(program.world, "sue")).queries
-    await queries.event(1)  # It logs in everywhere.
-
-    with counted_waits() as waits:
-        assert await queries.event_by_key("nothing") is None
-
-    assert waits.round_trips <= 2
-    assert waits.requests >= 5  # The question and the status, and the question at three nodes.
-
-
-@with_program
-async def test_status_from_before_a_refusal_does_not_date_it(program, monkeypatch):
-    world, ask = program.world, Reader.ask
-    queries = (await confirming_client(world, "sue")).queries
-    has_status, wanted = asyncio.Event(), set()
-
-    async def late_question(reader, subject, *given, linearizable=True, **named):
-        if not linearizable:
-            wanted.add(named.get("at_least_index"))
-        elif subject == messages.EVENT_BY_KEY:
-            await asyncio.wait_for(has_status.wait(), PATIENCE_SECONDS)
-            world.pass_time(1)
-        try:
-            return await ask(reader, subject, *given, linearizable=linearizable, **named)
-        finally:
-            has_status.set()
-
-    monkeypatch.setattr(Reader, "ask", late_question)
-
-    assert await queries.event_by_key("nothing") is None
-    assert wanted - {None} == {world.venue.log_index}

@@ -17,8 +17,8 @@ if TYPE_CHECKING:
 
 ENDED_SHOWN: Final = 5
 _TRIES: Final = 3
-_MARKETS_AT_ONCE: Final = 200
-"""Of one account. A maker has thousands."""
+_MARKETS_AT_ONCE: Final = 50
+"""Of one account. A maker has thousands, and queries that wait for their turn can time out."""
 _ACCOUNTS_AT_ONCE: Final = 4
 
 
