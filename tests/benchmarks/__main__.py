@@ -11,7 +11,6 @@ from typing import Final
 from quorumbook.cluster.cli.commands.bench import describe
 from quorumbook.cluster.demo.load.benchmark import machine
 from quorumbook.cluster.runtime.output.console import print_table
-from tests.benchmarks.builds import DEBIAN_PYTHON, THIS
 
 PARTS: Final = {
     "peer": ("peer", "the sustained rate beside TigerBeetle"),
@@ -54,7 +53,6 @@ def main(name: str = "", *arguments: str) -> int:
         rows = [(part, text) for part, (_, text) in PARTS.items()]
         print_table("make bench PART=NAME", ("part", "what it measures"), rows)
         return 2 if name else 0
-    _use_python_of_a_launch()
     module = import_module(f"tests.benchmarks.{PARTS[name][0]}")
     if "--help" in arguments:
         print(module.__doc__)
@@ -62,15 +60,6 @@ def main(name: str = "", *arguments: str) -> int:
     print(f"{describe(machine())}; {os.path.realpath(sys.executable)}", file=sys.stderr)
     sys.argv[:] = name, *arguments
     return int(module.main() or 0)
-
-
-def _use_python_of_a_launch() -> None:
-    """Start again with Debian's Python. Another build of one version can be much slower."""
-    if not DEBIAN_PYTHON.exists():
-        print(f"warning: a launch runs on Debian's {DEBIAN_PYTHON}", file=sys.stderr)
-    elif not DEBIAN_PYTHON.samefile(sys.executable):
-        python = str(THIS.with_interpreter(DEBIAN_PYTHON))
-        os.execv(python, [python, "-m", "tests.benchmarks", *sys.argv[1:]])  # noqa: S606
 
 
 if __name__ == "__main__":

@@ -18,8 +18,6 @@ from tests.released.rolling import sources_of
 from tests.support.paths import ROOT
 
 KEPT_BUILDS: Final = ROOT / ".builds"
-DEBIAN_PYTHON: Final = Path("/usr/bin/python{}.{}".format(*sys.version_info))
-"""Of the version for which this checkout was built."""
 
 
 class Script(NamedTuple):
@@ -59,11 +57,7 @@ class Build(NamedTuple):
     @property
     def python(self) -> Path:
         """A Python that imports this build, with the interpreter that runs the benchmark."""
-        return self.with_interpreter(Path(sys.executable).resolve())
-
-    def with_interpreter(self, interpreter: Path) -> Path:
-        """Return a Python that imports this build with an interpreter of the same version."""
-        own = self.folder / ".venv" / "bin" / "python"
+        own, interpreter = self.folder / ".venv" / "bin" / "python", Path(sys.executable).resolve()
         return own if own.samefile(interpreter) else _borrowing(own.parents[1], interpreter)
 
     def install_for_server(self) -> None:
