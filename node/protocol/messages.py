@@ -297,7 +297,7 @@ MAX_CLIENT_FRAME: Final = 4_096
 """No frame from a client is longer; a node may set a smaller cap."""
 MAX_SERVER_FRAME: Final = 65_536
 """No frame from a node is longer."""
-MAX_QUERIES: Final = 16
+MAX_QUERIES: Final = 64
 """Queries of one connection that may wait for their answers; a node may set a smaller cap."""
 
 EXECUTIONS: Final = 1

@@ -97,7 +97,7 @@ def test_pings_take_no_place_of_a_query_at_a_slow_node() -> None:
                 timing=ClientTiming(),
                 random=random.Random(1),
             )
-            asked = asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(40)))
+            asked = asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(150)))
             await eventually(lambda: len(waiting) >= QUERIES_AT_ONCE)
             for _ in range(2):
                 (await reader.connected()).ping()

@@ -12,7 +12,6 @@ import pytest
 
 from quorumbook import Intent, NewOrder
 from quorumbook.client import ClientError, NotConnectedError
-from quorumbook.client.streams.reader import QUERIES_AT_ONCE
 from quorumbook.client.transport.resend import ResendQueue
 from quorumbook.cluster.services.web.api.stream import outbox
 from quorumbook.cluster.services.web.api.trading import acting
@@ -33,7 +32,10 @@ from quorumbook.cluster.services.web.transport.fairness.command_queue import (
 )
 from quorumbook.cluster.services.web.transport.fairness.metering import Meter
 from quorumbook.cluster.services.web.transport.fairness.overload import Overload
-from quorumbook.cluster.services.web.transport.fairness.query_queue import QueryQueue
+from quorumbook.cluster.services.web.transport.fairness.query_queue import (
+    QUERIES_AT_ONCE,
+    QueryQueue,
+)
 from quorumbook.cluster.services.web.transport.fairness.shares import Shares
 from quorumbook.cluster.services.web.transport.fairness.unsent_orders import UnsentOrders
 from quorumbook.cluster.services.web.transport.http.callers import Weight
@@ -168,7 +170,7 @@ async def test_queries_of_cancels_orders_and_other_readers_pass_a_flood_of_reads
 async def test_even_cancels_leave_room_for_two_pings() -> None:
     node = Node()
     tasks = await started(*(node.ask("eve", Weight.CANCEL) for _ in range(50)))
-    assert len(node.asked) == MAX_QUERIES - 2
+    assert len(node.asked) == QUERIES_AT_ONCE <= MAX_QUERIES - 2
     node.answers.set()
     await asyncio.gather(*tasks)
 

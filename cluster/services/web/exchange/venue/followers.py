@@ -12,18 +12,19 @@ from typing import Final
 from weakref import WeakValueDictionary
 
 from quorumbook.client import ClientError
-from quorumbook.client.streams.reader import QUERIES_AT_ONCE, Answer, Reader
+from quorumbook.client.streams.reader import Answer, Reader
 from quorumbook.client.transport.connection import Address
 from quorumbook.client.transport.known_nodes import KnownNodes
 from quorumbook.cluster.services.web.exchange.venue.broker_client import BrokerClient
 from quorumbook.cluster.services.web.transport.fairness.metering import QUERY_SECONDS, current_step
+from quorumbook.cluster.services.web.transport.fairness.query_queue import QUERIES_AT_ONCE
 from quorumbook.config import clocks
 
 PATIENCE_SECONDS: Final = 1.0
 REST_SECONDS: Final = 5.0
 """A follower that has failed is not asked for so long."""
 _CONNECTIONS: Final = 4
-"""To each follower. A connection has only QUERIES_AT_ONCE queries in flight."""
+"""To each follower. Each connection gets QUERIES_AT_ONCE queries in turn."""
 _OF_CLIENT: Final = 8
 """Queries at a time, so that an owner with many sockets does not delay the others."""
 

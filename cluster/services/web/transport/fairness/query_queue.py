@@ -1,14 +1,13 @@
 """Shares a connection's queries to a node among cancels, orders and reads.
 
-A node takes 16 queries of a connection at a time, and counts pings among them. In a single queue,
-the query of a "cancel all" would wait behind thousands of previews.
+A node answers a connection's queries in their order. In a single queue, the query of a "cancel all"
+would wait behind thousands of previews.
 """
 
 import asyncio
 from collections.abc import Callable, Hashable
 from typing import Final
 
-from quorumbook.client.streams.reader import QUERIES_AT_ONCE
 from quorumbook.cluster.services.web.transport.fairness.metering import QUERY_SECONDS, current_step
 from quorumbook.cluster.services.web.transport.fairness.waits import Stage, WaitingFor, note_wait
 from quorumbook.cluster.services.web.transport.http.callers import Weight
@@ -16,6 +15,8 @@ from quorumbook.cluster.services.web.transport.http.problems import OverloadedEr
 from quorumbook.config.clocks import monotonic_ns
 from quorumbook.node.round_robin import RoundRobin
 
+QUERIES_AT_ONCE: Final = 14
+"""Fewer than a node takes: it is near, and a cancel's query cannot pass those that were sent."""
 RESERVED: Final = 2
 """Of the queries in flight, so many are only for cancels."""
 READ_WAIT_SECONDS: Final = 2.0
