@@ -1,11 +1,14 @@
 """AI agents of an owner on this machine: each is an approval with a subaccount and an API key."""
 
 import secrets
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from quorumbook.client import Client
 from quorumbook.client.approvals import ApprovalTerms
 from quorumbook.client.history.database import DatabaseError
+from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.owner_records import ApprovalRecord
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
@@ -20,7 +23,8 @@ from quorumbook.cluster.services.web.api.administration import (
     revoke_named,
 )
 from quorumbook.cluster.services.web.api.serving.operations import Access
-from quorumbook.cluster.services.web.exchange.venue.account_worth import worth_of
+from quorumbook.cluster.services.web.exchange.venue.account_worth import Worth, worth_of
+from quorumbook.cluster.services.web.exchange.venue.owners import owner_text
 from quorumbook.cluster.services.web.settings.processes import find_web
 from quorumbook.cluster.services.web.users.installation import existing_server_key
 from quorumbook.cluster.services.web.users.login.refusals import RefusedAttempt
@@ -134,12 +138,25 @@ def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:
     trade(data, lambda client: client.accounts.end_approval(key, account=account), owner.key)
 
 
-def report_on(data: Path, owner: Owner, agent: Agent) -> AgentReport:
-    """Return an agent's money and its refused attempts. Raises DeploymentError."""
-    account = agent.approval.account
-    worth = read(data, lambda client: worth_of(client.queries, [account]), owner.key)[account]
-    refusals = refusals_of(data, account, agent.approval.slot)
-    return AgentReport(agent, worth.cash, worth.value, refusals, worth.lots_without_bid)
+def reports_on(data: Path, owner: Owner, agents: Sequence[Agent]) -> list[AgentReport]:
+    """Return each agent's money and its refused attempts. Raises DeploymentError."""
+
+    async def ask(client: Client) -> list[tuple[Worth, str]]:
+        accounts = [one.approval.account for one in agents]
+        worth, records = await together(
+            worth_of(client.queries, accounts), each(client.queries.account, accounts)
+        )
+        cluster = (await client.reader.connected()).cluster
+        names = [owner_text(cluster, one.address) if one else "" for one in records]
+        return [(worth[account], name) for account, name in zip(accounts, names, strict=True)]
+
+    reports = []
+    for agent, (worth, name) in zip(agents, read(data, ask, owner.key), strict=True):
+        refusals = refusals_of(data, name, agent.approval.account, agent.approval.slot)
+        reports.append(
+            AgentReport(agent, worth.cash, worth.value, refusals, worth.lots_without_bid)
+        )
+    return reports
 
 
 def _approvals(data: Path, owner: Owner) -> list[ApprovalRecord]:

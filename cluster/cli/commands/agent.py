@@ -170,12 +170,12 @@ def report(account: str, name: str | None, *, data: Path) -> Result:
 
     Example: quorumbook agent report alice
     """
-    from quorumbook.cluster.operations.agents import report_on
+    from quorumbook.cluster.operations.agents import reports_on
     from quorumbook.cluster.services.web.views.amounts import shares_text
 
     with failures_explained(ClientError, ValueError):
         owner = _owner(data, account)
-        records = [_record(report_on(data, owner, one)) for one in _named(data, owner, name)]
+        records = [*map(_record, reports_on(data, owner, _named(data, owner, name)))]
     columns = ("agent", "state", "result", "cash", "in shares", "budget left", "ends")
     amounts = ("result", "cash", "positions_value", "remaining")
     rows = [

@@ -139,9 +139,11 @@ def key_label(data: Path, account: int, slot: int) -> str:
     return max(keys, key=lambda one: one.created_at).label if keys else ""
 
 
-def refusals_of(data: Path, account: int, slot: int) -> list[RefusedAttempt]:
-    """Return what the API keys in a slot have tried in vain, the newest first."""
-    owner = asyncio.run(_owner_of(data, account))
+def refusals_of(data: Path, owner: str, account: int, slot: int) -> list[RefusedAttempt]:
+    """Return what the API keys in a slot have tried in vain, the newest first.
+
+    `owner` is the account's `owner_text`.
+    """
     with _store(data) as store:
         return asyncio.run(Refusals(store, lambda _: owner).of(account, slot))
 

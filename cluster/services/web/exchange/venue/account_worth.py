@@ -1,8 +1,8 @@
 """Reads what accounts have, with the prices at which `valuation` counts it."""
 
 import asyncio
-from collections import Counter
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from quorumbook.client import ClientError
@@ -150,7 +150,7 @@ class _Reading:
             return {}
         family = await self._family(account)
         before = await self._orders(family)
-        prices = dict(zip(markets, await asyncio.gather(*map(self._prices, markets)), strict=True))
+        prices = await self._prices(markets)
         # By ID and price, because an amended order keeps its ID.
         own = {(one.order_id, one.price): one for one in (*await self._orders(family), *before)}
         for order in own.values():
@@ -169,23 +169,32 @@ class _Reading:
         asked = (read(one, linearizable=self._linearizable) for one in accounts)
         return [one for orders in await asyncio.gather(*asked) for one in orders]
 
-    async def _prices(self, number: int) -> Prices:
-        market, depth = await asyncio.gather(
-            self._queries.market(number, linearizable=self._linearizable),
-            self._queries.depth(number, linearizable=self._linearizable),
-        )
-        if market is not None and (price := await self._result(market)) is not None:
-            return Result(price)
-        return Bids(Counter(depth.yes.bids), Counter(depth.no.bids))
+    async def _prices(self, numbers: Collection[int]) -> dict[int, Prices]:
+        prices: dict[int, Prices] = {}
+        stopped: defaultdict[int, list[MarketRecord]] = defaultdict(list)
 
-    async def _result(self, market: MarketRecord) -> int | None:
-        if market.state in TRADING_STATES:
-            return None
+        async def read(number: int) -> None:
+            market, depth = await asyncio.gather(
+                self._queries.market(number, linearizable=self._linearizable),
+                self._queries.depth(number, linearizable=self._linearizable),
+            )
+            prices[number] = Bids(Counter(depth.yes.bids), Counter(depth.no.bids))
+            if market is not None and market.state not in TRADING_STATES:
+                stopped[market.event].append(market)
+
+        await asyncio.gather(*map(read, numbers))
+        for results in await asyncio.gather(*map(self._results, stopped.values())):
+            prices |= results
+        return prices
+
+    async def _results(self, markets: Sequence[MarketRecord]) -> dict[int, Result]:
+        """Return the known results among markets of one event, whose rivals are read only once."""
         queries, linearizable = self._queries, self._linearizable
-        event = await queries.event(market.event, linearizable=linearizable)
-        is_exclusive, question = bool(event and event.exclusive), {market.number: market}
+        event = await queries.event(markets[0].event, linearizable=linearizable)
+        is_exclusive = bool(event and event.exclusive)
+        question = {market.number: market for market in markets}
         if is_exclusive:
-            rivals = await queries.markets(market.event, linearizable=linearizable)
+            rivals = await queries.markets(markets[0].event, linearizable=linearizable)
             question |= {rival.number: rival for rival in rivals}
         found = await read_standings(
             queries,
@@ -194,4 +203,5 @@ class _Reading:
             is_exclusive=is_exclusive,
             linearizable=linearizable,
         )
-        return found[market.number].counted_price
+        counted = {market.number: found[market.number].counted_price for market in markets}
+        return {number: Result(price) for number, price in counted.items() if price is not None}
