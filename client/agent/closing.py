@@ -27,6 +27,7 @@ from quorumbook.client.agent.market_answers import halt_in, read_pauses, titles
 from quorumbook.client.agent.reading import AnyMarket
 from quorumbook.client.agent.tickets import TICKET_SECONDS
 from quorumbook.client.pipelining import each_after_first, together
+from quorumbook.client.web.answers import Market
 from quorumbook.client.web.requests import ApiError, Json
 from quorumbook.config import clocks
 
@@ -72,7 +73,7 @@ class ClosingTool:
         self, market: int, slippage: float, worst_price: float, context: Context
     ) -> Consent | Elicit[Consent]:
         """Return the question, if any. One call can run this twice, so it changes nothing."""
-        if not (await check_may_order(self._exchange))["subaccount"]:
+        if not (await check_may_order(self._exchange, with_subaccount=True))["subaccount"]:
             raise ToolError(
                 "Your key trades in your owner's own account, so its shares are not all yours. "
                 "Sell those that you have bought with prepare_order."
@@ -98,6 +99,7 @@ class ClosingTool:
             for outcome, shares in (("yes", one.yes), ("no", one.no))
             if market in {0, one.market} and shares
         ]
+        markets = await client.markets_by_number(number for number, _, _ in held)
         is_reachable = True
         # A sale of YES changes the book in which NO is sold.
         turns: defaultdict[int, asyncio.Lock] = defaultdict(asyncio.Lock)
@@ -113,7 +115,8 @@ class ClosingTool:
             if not is_reachable:
                 return sale | unsold | {"reason": "Not tried. Call close_position again."}
             try:
-                sale |= await self._sell(number, outcome, shares, slippage, worst_price)
+                shown = markets.get(number) or await client.market(number)
+                sale |= await self._sell(shown, outcome, shares, slippage, worst_price)
             except ApiError as error:
                 is_reachable &= error.status == "rejected"
                 if error.status == "unknown":
@@ -134,18 +137,17 @@ class ClosingTool:
         )
 
     async def _sell(
-        self, market: int, outcome: str, shares: Decimal, slippage: Decimal, worst_price: Decimal
+        self, shown: Market, outcome: str, shares: Decimal, slippage: Decimal, worst_price: Decimal
     ) -> Json:
         """Sell one outcome, and return what that came to. Raises ApiError."""
-        api = self._exchange.api
-        shown, pauses = await together(
-            self._exchange.client.market(market), read_pauses(api, market)
-        )
-        reason, placed = halt_in(pauses, shown), None
-        if shown.state in {"closed", "resolved", "voided"}:
-            reason = "The market has closed. Its shares pay out when its result is final."
-        elif reason is None:
-            bids = (await book_of_others(api, market, DEPTH_MAX, [])).of(outcome).bids
+        api, market, placed = self._exchange.api, shown.id, None
+        reason: str | None = "The market has closed. Its shares pay out when its result is final."
+        if shown.state not in {"closed", "resolved", "voided"}:
+            pauses, book = await together(
+                read_pauses(api, market), book_of_others(api, market, DEPTH_MAX, [])
+            )
+            reason, bids = halt_in(pauses, shown), book.of(outcome).bids
+        if reason is None:
             floor = max(bids[0][0] - slippage, worst_price) if bids else worst_price
             if prices := [price for price, _ in bids if price >= floor]:
                 placed = await self._place(market, outcome, shares, prices)

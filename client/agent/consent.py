@@ -15,9 +15,9 @@ class Consent(BaseModel):
     place: bool = Field(title="Place this order")
 
 
-async def check_may_order(exchange: Exchange) -> Json:
+async def check_may_order(exchange: Exchange, *, with_subaccount: bool = False) -> Json:
     """Return the caller's budget. Raises ToolError or ApiError unless it may place orders."""
-    budget = await exchange.budget()
+    budget = await exchange.budget(with_subaccount=with_subaccount)
     if not exchange.allows_real_money and await exchange.has_real_money():
         raise ToolError(
             "This exchange has real money, and orders are switched off. "

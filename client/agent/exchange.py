@@ -48,9 +48,9 @@ class Exchange:
         """The same without retries, for what an answer can do without."""
         return SharedPoolClient(self.api.without_retries())
 
-    async def budget(self) -> Json:
+    async def budget(self, *, with_subaccount: bool = False) -> Json:
         """Return the current caller's budget. Raises ApiError."""
-        return await read_budget(self.api)
+        return await read_budget(self.api, with_subaccount=with_subaccount)
 
     async def has_real_money(self) -> bool:
         """Return false only if the exchange says that its money is not real. Raises ApiError."""
@@ -87,11 +87,14 @@ class Exchange:
         )
 
 
-async def read_budget(api: WebApi) -> Json:
-    """Return the budget of a key. Raises ApiError, also if it has none of its own."""
+async def read_budget(api: WebApi, *, with_subaccount: bool = False) -> Json:
+    """Return the budget of a key. Raises ApiError, also if it has none of its own.
+
+    For the subaccount, the exchange must read the book of each market in which it has shares.
+    """
     message = "this API key has no budget of its own"
     try:
-        budget = await api.get("/v1/budget")
+        budget = await api.get("/v1/budget", brief=None if with_subaccount else "true")
     except ApiError as error:
         if error.code in {"not_found", "rules_too_old"}:
             raise ApiError("rejected", NO_BUDGET, message) from None

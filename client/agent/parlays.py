@@ -134,7 +134,7 @@ class ParlayTools:
     ) -> str:
         """Show what a parlay would pay now. Nothing is traded until confirm_parlay."""
         amount = decimal_text(stake)
-        _check_stake(await check_may_order(self._exchange), Decimal(amount))
+        _check_stake(await check_may_order(self._exchange, with_subaccount=True), Decimal(amount))
         chosen = [(int(market), side) for market, side in map(str.split, legs)]
         try:
             preview = await self._exchange.client.preview_parlay(chosen, amount)

@@ -247,7 +247,7 @@ class ReadingTools:
 
     async def get_budget(self) -> str:
         """Get what remains of your budget, your other limits, and whether the money is real."""
-        return await self._exchange.describe(await self._exchange.budget())
+        return await self._exchange.describe(await self._exchange.budget(with_subaccount=True))
 
     async def _payouts(
         self, market: int, limit: int, since: datetime | None = None, until: datetime | None = None

@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from quorumbook.client import Client
 from quorumbook.client.history.location import history_address
+from quorumbook.client.web.api_errors import ApiError
 from quorumbook.client.web.web_client import WebClient
 from quorumbook.cluster.operations.deploy.kinds import Kind
 from quorumbook.node.domain.terms import Intent
@@ -86,7 +87,12 @@ class RealStage(Stage):
     async def buy_parlay(self, web: WebClient, number: int = 0) -> int:
         """Bet on two matches. The numbers spread the bets, because the house limits each leg."""
         legs = [self.legs[(number + one) % MATCHES] for one in range(2)]
-        return (await web.place_parlay(await web.preview_parlay(legs, 1))).parlay
+        while True:
+            try:
+                return (await web.place_parlay(await web.preview_parlay(legs, 1))).parlay
+            except ApiError as error:  # The last bet moves the house's prices.
+                if error.code != "price_changed":
+                    raise
 
     def as_page(self, method: str, path: str, body: object) -> Any:
         """Send a request that must succeed, with the trader's cookie."""

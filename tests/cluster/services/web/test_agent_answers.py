@@ -357,3 +357,9 @@ def test_stream_reads_bids_again_after_a_second_or_an_own_trade(desk: Desk) -> N
     desk.bid("yes", "0.45", "10")
     desk.order("sell", 0.45, 8)
     assert asyncio.run(read()) == 900_000
+
+
+def test_brief_budget_is_the_same_without_the_subaccount(desk: Desk) -> None:
+    whole = desk.program("GET", "/v1/budget").json
+    assert whole["subaccount"]["cash"] == "50"
+    assert desk.program("GET", "/v1/budget?brief=true").json == whole | {"subaccount": None}

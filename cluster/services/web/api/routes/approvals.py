@@ -188,10 +188,16 @@ async def list_refusals(call: Call) -> RefusedAttempts:
     return RefusedAttempts(await call.services.refusals.of(found.account, found.slot))
 
 
+class BudgetQuery(msgspec.Struct, frozen=True):
+    """With `brief`, `subaccount` is null, and the answer does not wait for the value of shares."""
+
+    brief: bool = False
+
+
 @operations.get("/v1/budget", Access.READ, for_play_money=True)
-async def get_budget(call: Call) -> Approval:
+async def get_budget(call: Call, query: BudgetQuery) -> Approval:
     """Get the approval under which the caller trades, with what remains of its budget."""
-    return await _view_of_slot(call, call.caller.slot)
+    return await _view_of_slot(call, call.caller.slot, is_brief=query.brief)
 
 
 @operations.patch("/v1/budget", takes_budget_keys=True, for_play_money=True)
@@ -222,15 +228,17 @@ async def _is_protected(call: Call) -> bool:
     return (await call.services.exchange.client.queries.protection()).operators > 0
 
 
-async def _view_of_slot(call: Call, slot: int) -> Approval:
+async def _view_of_slot(call: Call, slot: int, *, is_brief: bool = False) -> Approval:
     found = await approval_in(call, slot)
-    (view,) = await _views(call, [found], is_protected=await _is_protected(call))
+    (view,) = await _views(call, [found], is_protected=await _is_protected(call), is_brief=is_brief)
     return view
 
 
-async def _views(call: Call, found: list[ApprovalRecord], *, is_protected: bool) -> list[Approval]:
+async def _views(
+    call: Call, found: list[ApprovalRecord], *, is_protected: bool, is_brief: bool = False
+) -> list[Approval]:
     services = call.services
-    subaccounts = {one.account for one in found if one.has_own_account}
+    subaccounts = {one.account for one in found if one.has_own_account and not is_brief}
     worth = await worth_of(services.exchange.client.queries, subaccounts)
     views = []
     for one in found:
@@ -238,7 +246,7 @@ async def _views(call: Call, found: list[ApprovalRecord], *, is_protected: bool)
         own = [key for key in keys if key.slot == one.slot]
         names = [KeyName(key.id, key.label) for key in own if not key.revoked_at]
         money = None
-        if one.has_own_account:
+        if one.has_own_account and not is_brief:
             money = _subaccount(one, worth[one.account], own[0].label if own else "")
         views.append(approval_view(one, services.broker, money, names, is_protected=is_protected))
     return views
