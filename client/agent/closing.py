@@ -3,6 +3,7 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from decimal import Decimal
 from typing import Annotated, Final
 from uuid import uuid4
@@ -99,7 +100,9 @@ class ClosingTool:
             for outcome, shares in (("yes", one.yes), ("no", one.no))
             if market in {0, one.market} and shares
         ]
-        markets = await client.markets_by_number(number for number, _, _ in held)
+        markets: dict[int, Market] = {}
+        with suppress(ApiError):  # Each sale then reads its own, and reports its failure.
+            markets = await self._exchange.hasty_client.markets_by_number(one[0] for one in held)
         is_reachable = True
         # A sale of YES changes the book in which NO is sold.
         turns: defaultdict[int, asyncio.Lock] = defaultdict(asyncio.Lock)

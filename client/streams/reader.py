@@ -5,7 +5,7 @@ Answers to queries, and subscriptions that outlive the connection.
 
 import asyncio
 from collections.abc import Callable, Sequence
-from contextlib import AbstractAsyncContextManager
+from contextlib import AbstractAsyncContextManager, nullcontext
 from functools import partial
 from random import Random
 from typing import TYPE_CHECKING
@@ -48,8 +48,9 @@ CLOSED = "the client was closed: `await client.open()` comes first"
 STREAMS_PER_CONNECTION = 1_000
 """Of single accounts and markets. A node allows 1,024 streams of any kind."""
 _RETRIED_ELSEWHERE = frozenset({refusals.NOT_LEADER, refusals.NOT_YET_APPLIED})
-QUERIES_AT_ONCE = messages.MAX_QUERIES - 2
+_PINGS = 2
 """A node counts pings as queries, and each of two watches may have sent one."""
+QUERIES_AT_ONCE = messages.MAX_QUERIES - _PINGS
 _PUBLIC_FEEDS = frozenset({messages.MARKET_DATA, messages.TICKERS, messages.ORDERS})
 _SLOW_SECONDS = 0.25
 
@@ -110,6 +111,8 @@ class Reader:
         self._watch = LeaderWatch(self._finder, key, tls, self._answers.is_waiting)
         self.turns: AbstractAsyncContextManager[None] = asyncio.Semaphore(QUERIES_AT_ONCE)
         """Limits the queries in flight. A server replaces it to give some of them priority."""
+        self._smaller_cap: asyncio.Semaphore | None = None
+        """For a node that takes fewer queries, or new ones would pass those it has refused."""
         self._followed = FollowedStreams(leader_index)
         self._joining = 0
         """Feeds that wait for the connection."""
@@ -207,7 +210,7 @@ class Reader:
         self.account = accepted.account
         self.role = accepted.role
         self.key_number = accepted.key
-        self._connection = connection
+        self._connection, self._smaller_cap = connection, None
         self._watch.watch(connection, node_leads=False)
         self._finder.follow_members(connection)
         for subscription in self._followed:
@@ -296,11 +299,12 @@ class Reader:
     async def _ask_until_told(self, make: Callable[[int], bytes], troubles: _Troubles) -> Answer:
         pause = self._timing.backoff_least
         while True:
-            self._requests += 1
             try:
-                request, connection = self._requests, await self.connected()
-                troubles.sent_at = clocks.monotonic()
-                return await self._answers.of(connection, request, make(request))
+                async with self._smaller_cap or nullcontext():
+                    self._requests += 1
+                    request, connection = self._requests, await self.connected()
+                    troubles.sent_at = clocks.monotonic()
+                    return await self._answers.of(connection, request, make(request))
             except QueryRefusedError as error:
                 troubles.note(str(error))
                 if error.reason == refusals.NOT_LEADER and error.detail:
@@ -309,6 +313,8 @@ class Reader:
                     self._move_on()
                 elif error.reason != refusals.TOO_MANY_QUERIES:
                     raise  # Too many: those that were given up still wait at the node.
+                elif self._smaller_cap is None and error.detail < messages.MAX_QUERIES:
+                    self._smaller_cap = asyncio.Semaphore(max(1, error.detail - _PINGS))
             except ConnectionError:
                 troubles.note("the connection was lost")
             await asyncio.sleep(pause)

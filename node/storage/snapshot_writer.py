@@ -5,6 +5,7 @@ delay orders, and the memory that LMDB needs for the transaction returns to the 
 The transaction is the same as in the node itself.
 """
 
+import gc
 import os
 import subprocess
 import sys
@@ -35,14 +36,13 @@ _VERSION: Final = 2
 """Of the arguments, the pages' layout, the exit codes and the snapshot's format.
 
 Raise it with any change of these. After an upgrade in place, a node that still runs starts the new
-code as its child.
+code as its child, with its own `_PROGRAM`. So raise it too if the names in an earlier one change.
 """
 _PROGRAM: Final = """\
-import ctypes, gc, os, signal, sys
+import ctypes, os, signal, sys
 ctypes.CDLL(None).prctl(1, signal.SIGKILL)
 signal.signal(signal.SIGTERM, signal.SIG_IGN)
 signal.signal(signal.SIGINT, signal.SIG_IGN)
-gc.disable()
 from quorumbook.node.storage.work_pacer import WorkPacer
 rest, node = WorkPacer(os.dup(int(sys.argv[3]))).rest, int(sys.argv[5])
 sys.addaudithook(lambda event, _: event == "import" and os.getppid() == node and rest())
@@ -103,6 +103,7 @@ def main(file: str, version: int, descriptor: int, map_size: int, node: int) -> 
     with suppress(OSError):  # If memory runs out, the kernel should kill this and not the node.
         Path("/proc/self/oom_score_adj").write_text("1000")
     path = Path(file)
+    gc.disable()
     meta = decode_meta(sys.stdin.buffer.read())
     try:
         with (

@@ -132,6 +132,30 @@ def test_leader_that_needs_three_seconds_to_confirm_a_read_answers_it() -> None:
     asyncio.run(body())
 
 
+def test_reader_keeps_to_the_smaller_cap_of_a_node_after_its_first_refusals() -> None:
+    async def body() -> None:
+        async with asyncio.timeout(60), single_node(limits=GatewayLimits(queries=16)) as node:
+
+            async def barrier() -> int:
+                await eventually(lambda: sum(node.gateway.counters.refusals) >= refused)
+                return node.venue.log_index
+
+            node.read_barrier = barrier  # type: ignore[method-assign]
+            reader = Reader(
+                [Address("127.0.0.1", node.port)],
+                OPERATOR,
+                timing=ClientTiming(),
+                random=random.Random(1),
+            )
+            refused = QUERIES_AT_ONCE - 16
+            await asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(1_000)))
+            # The first 16 hold no place under the cap, so some more are refused while they wait.
+            assert refused <= sum(node.gateway.counters.refusals) < 500
+            await reader.close()
+
+    asyncio.run(body())
+
+
 def test_old_refusal_is_not_named_for_a_query_that_waits_at_a_node_again() -> None:
     async def body() -> None:
         async with asyncio.timeout(60), single_node(limits=GatewayLimits(queries=1)) as node:
