@@ -5,10 +5,12 @@ The catalogue answers in a thread, and may part requests that would overlap. The
 
 import pytest
 
+from quorumbook.client.valuation import Result
 from quorumbook.cluster.services.markets.life.people import acts_of
 from quorumbook.cluster.services.markets.life.questions import find_question
 from quorumbook.cluster.services.markets.life.reviews import review
 from quorumbook.cluster.services.markets.life.waiting import find_waiting
+from quorumbook.cluster.services.web.exchange.venue.account_worth import KeptPrices
 from quorumbook.cluster.services.web.users.support.funds import find_funds
 from tests.cluster.cli.desk.program import confirm, with_program
 from tests.support.engine.venue_driver import address_of
@@ -83,3 +85,21 @@ async def test_money_of_an_owner_takes_few_round_trips(program):
 
     assert funds.sums()["in_positions"] > 0
     assert waits.round_trips <= 7
+
+
+@with_program
+async def test_results_of_an_event_are_read_once_for_all_its_positions(program):
+    world = program.world
+    await world.trade(world.numbers[0], 5_000)
+    _, event = await program.list("cup", title="Cup", exclusive=True, markets=TEAMS)
+    _, step = await program.result("cup", "team-3")
+    await confirm(world, step["id"])
+    queries = (await world.client("olga")).queries
+    alice = await queries.account_at(address_of(3))
+    held = {market["market"]: (1, 0) for market in event["markets"]}
+
+    with counted_waits() as waits:
+        prices = await KeptPrices().of(queries, alice.number, held, linearizable=True)
+
+    assert [prices[market] for market in held] == [Result(10_000 * (n == 3)) for n in range(12)]
+    assert waits.requests < 4 * len(TEAMS)
