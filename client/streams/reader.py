@@ -148,6 +148,7 @@ class Reader:
         """Let subscriptions outlive connections (again)."""
         if self._closing:
             self.turns = asyncio.Semaphore(QUERIES_AT_ONCE)  # The loop may be another one.
+            self._smaller_cap = None
         self._closing = False
 
     async def connected(self) -> Connection:

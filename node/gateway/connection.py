@@ -161,7 +161,7 @@ class Connection(asyncio.Protocol):
         services, scanner = self._services, self.scanner
         if not scanner.messages and not scanner.refusal:
             return
-        if self.key is None and len(self._unserved) + len(scanner.messages) > _MESSAGES_MOST:
+        if self.key is None and len(self._unserved) + len(scanner.messages) > _BEFORE_LOGIN:
             self.refuse(refusals.MESSAGE_INVALID)  # Before login, only two messages are valid.
             return
         if services.turns.has_too_many(self.client):
@@ -473,7 +473,9 @@ _HASTY_MS = 100
 _TRADING = frozenset({Role.TRADER, Role.BROKER})
 _LITTLE = 4_096
 """Written to a client that has read all before, it is not worth counting."""
-_MESSAGES_MOST = 16
+_BEFORE_LOGIN = 16
+"""Messages that may wait on a connection without a key."""
+_MESSAGES_MOST = messages.MAX_QUERIES
 """Messages that may wait for their turn while reading continues.
 
 So commands do not wait for heartbeats.

@@ -24,9 +24,10 @@ from quorumbook.node.domain.terms import Intent
 from quorumbook.node.gateway.gateway_limits import GatewayLimits
 from quorumbook.node.protocol import messages
 from quorumbook.node.protocol.refusals import Refusal
+from tests.support.free_ports import free_ports
 from tests.support.node.gateway_node import set_up_market
 from tests.support.node.raw_client import RawClient
-from tests.support.node.single_node import OPERATOR, TRADERS, single_node
+from tests.support.node.single_node import OPERATOR, TRADERS, SingleNode, single_node
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.integration
@@ -132,28 +133,29 @@ def test_leader_that_needs_three_seconds_to_confirm_a_read_answers_it() -> None:
     asyncio.run(body())
 
 
-def test_reader_keeps_to_the_smaller_cap_of_a_node_after_its_first_refusals() -> None:
-    async def body() -> None:
-        async with asyncio.timeout(60), single_node(limits=GatewayLimits(queries=16)) as node:
+def test_reader_keeps_to_the_smaller_cap_of_a_node_also_in_another_event_loop() -> None:
+    port = free_ports(1)[0]
+    addresses = [Address("127.0.0.1", port)]
+    reader = Reader(addresses, OPERATOR, timing=ClientTiming(), random=random.Random(1))
 
-            async def barrier() -> int:
-                await eventually(lambda: sum(node.gateway.counters.refusals) >= refused)
-                return node.venue.log_index
+    async def count_refusals() -> int:
+        node = SingleNode(limits=GatewayLimits(queries=16))
 
-            node.read_barrier = barrier  # type: ignore[method-assign]
-            reader = Reader(
-                [Address("127.0.0.1", node.port)],
-                OPERATOR,
-                timing=ClientTiming(),
-                random=random.Random(1),
-            )
-            refused = QUERIES_AT_ONCE - 16
-            await asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(1_000)))
-            # The first 16 hold no place under the cap, so some more are refused while they wait.
-            assert refused <= sum(node.gateway.counters.refusals) < 500
-            await reader.close()
+        async def barrier() -> int:
+            await asyncio.sleep(0.02)
+            return node.venue.log_index
 
-    asyncio.run(body())
+        node.read_barrier = barrier  # type: ignore[method-assign]
+        await node.gateway.start("127.0.0.1", port)
+        reader.open()
+        await asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(500)))
+        await reader.close()
+        await node.gateway.stop()
+        return sum(node.gateway.counters.refusals)
+
+    for _ in range(2):
+        # The first 16 hold no place under the cap, so some more are refused while they wait.
+        assert 0 < asyncio.run(count_refusals()) < 2 * QUERIES_AT_ONCE
 
 
 def test_old_refusal_is_not_named_for_a_query_that_waits_at_a_node_again() -> None:
