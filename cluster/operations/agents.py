@@ -12,7 +12,7 @@ from quorumbook.client.pipelining import each, together
 from quorumbook.client.record_types.owner_records import ApprovalRecord
 from quorumbook.cluster.runtime.local.deployment import open_deployment
 from quorumbook.cluster.runtime.output.failure import DeploymentError
-from quorumbook.cluster.runtime.venue.clients import read, trade
+from quorumbook.cluster.runtime.venue.clients import cluster_id_of, read, trade
 from quorumbook.cluster.services.settlement.procedures.wallet_registration import approve
 from quorumbook.cluster.services.web.api.administration import (
     create_key,
@@ -141,12 +141,13 @@ def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:
 def reports_on(data: Path, owner: Owner, agents: Sequence[Agent]) -> list[AgentReport]:
     """Return each agent's money and its refused attempts. Raises DeploymentError."""
 
+    cluster = cluster_id_of(data)
+
     async def ask(client: Client) -> list[tuple[Worth, str]]:
         accounts = [one.approval.account for one in agents]
         worth, records = await together(
             worth_of(client.queries, accounts), each(client.queries.account, accounts)
         )
-        cluster = (await client.reader.connected()).cluster
         names = [owner_text(cluster, one.address) if one else "" for one in records]
         return [(worth[account], name) for account, name in zip(accounts, names, strict=True)]
 

@@ -150,6 +150,7 @@ def test_reader_keeps_to_the_smaller_cap_of_a_node_also_in_another_event_loop() 
         reader.open()
         await asyncio.gather(*(reader.ask(messages.STATUS) for _ in range(500)))
         await reader.close()
+        reader.binding.release()
         await node.gateway.stop()
         return sum(node.gateway.counters.refusals)
 

@@ -8316,7 +8316,9 @@ export interface operations {
   };
   get_budget: {
     parameters: {
-      query?: never;
+      query?: {
+        brief?: boolean;
+      };
       header?: never;
       path?: never;
       cookie?: never;
