@@ -91,7 +91,7 @@ class RealStage(Stage):
             try:
                 return (await web.place_parlay(await web.preview_parlay(legs, 1))).parlay
             except ApiError as error:  # The last bet moves the house's prices.
-                if error.code != "price_changed":
+                if error.code != "parlay_price_changed":
                     raise
 
     def as_page(self, method: str, path: str, body: object) -> Any:
