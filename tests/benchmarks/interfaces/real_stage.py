@@ -24,14 +24,14 @@ from tests.support.web.browser import Browser
 from tests.support.web.web_process import new_program
 
 MATCHES: Final = 8
-WITHDRAWALS_MAX: Final = 10
-"""An owner has 24 a day."""
+EACH_MAX: Final = 10
+"""Withdrawals and parlays. An owner has 24 withdrawals a day, and the house limits its bets."""
 
 
 class RealStage(Stage):
     """At size 1, it has an event of two markets. The trader has a parlay and a withdrawal.
 
-    Size 100 has 100 such events, 100 parlays and ten withdrawals.
+    Size 100 has 100 such events, ten parlays and ten withdrawals.
     """
 
     terminal = Operators
@@ -76,12 +76,9 @@ class RealStage(Stage):
             await self.command("market", "import", self.file(size - self.size, 2))
             new = [one.number for one in await other.queries.markets() if one.number > before]
             await place(other, self.other, [bid(one, Intent.BUY_NO, 50) for one in new])
-            for number in range(self.size, size):
+            for number in range(self.size, min(size, EACH_MAX)):
                 await self.buy_parlay(web, number)
-                if number < WITHDRAWALS_MAX:
-                    await asyncio.to_thread(
-                        self.as_page, "POST", "/v1/withdrawals", {"amount": "1"}
-                    )
+                await asyncio.to_thread(self.as_page, "POST", "/v1/withdrawals", {"amount": "1"})
         self.size, self.markets = size, self.markets + new
 
     async def buy_parlay(self, web: WebClient, number: int = 0) -> int:
