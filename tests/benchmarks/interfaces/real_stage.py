@@ -3,6 +3,7 @@
 import asyncio
 import json
 import secrets
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -19,7 +20,7 @@ from tests.cluster.services.web.test_money import TestWallet
 from tests.support.exchanges import Operators, running_exchange
 from tests.support.reference.league import local_league
 from tests.support.staff import appoint_staff
-from tests.support.waiting import wait_until
+from tests.support.waiting import PATIENCE_SECONDS, wait_until
 from tests.support.web.browser import Browser
 from tests.support.web.web_process import new_program
 
@@ -84,12 +85,15 @@ class RealStage(Stage):
     async def buy_parlay(self, web: WebClient, number: int = 0) -> int:
         """Bet on two matches. The numbers spread the bets, because the house limits each leg."""
         legs = [self.legs[(number + one) % MATCHES] for one in range(2)]
+        deadline = time.monotonic() + PATIENCE_SECONDS
         while True:
             try:
                 return (await web.place_parlay(await web.preview_parlay(legs, 1))).parlay
-            except ApiError as error:  # The last bet moves the house's prices.
-                if error.code != "parlay_price_changed":
+            except ApiError as error:  # Bets move the house's prices, and a busy maker's expire.
+                may_pass = error.code in {"parlay_price_changed", "parlay_stale"}
+                if not may_pass or time.monotonic() > deadline:
                     raise
+                await asyncio.sleep(0.05)
 
     def as_page(self, method: str, path: str, body: object) -> Any:
         """Send a request that must succeed, with the trader's cookie."""
