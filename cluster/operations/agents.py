@@ -140,7 +140,6 @@ def stop_agent(data: Path, owner: Owner, agent: Agent) -> None:
 
 def reports_on(data: Path, owner: Owner, agents: Sequence[Agent]) -> list[AgentReport]:
     """Return each agent's money and its refused attempts. Raises DeploymentError."""
-
     cluster = cluster_id_of(data)
 
     async def ask(client: Client) -> list[tuple[Worth, str]]:
