@@ -145,6 +145,7 @@ class ClosingTool:
         """Sell one outcome, and return what that came to. Raises ApiError."""
         api, market, placed = self._exchange.api, shown.id, None
         reason: str | None = "The market has closed. Its shares pay out when its result is final."
+        bids: list[tuple[Decimal, Decimal]] = []
         if shown.state not in {"closed", "resolved", "voided"}:
             pauses, book = await together(
                 read_pauses(api, market), book_of_others(api, market, DEPTH_MAX, [])
